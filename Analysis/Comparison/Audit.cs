@@ -36,6 +36,9 @@ public sealed record Audit(string Scenario, int Runs, int Studies, int MostSeeds
     /// <summary>The subsample sizes at which coverage is measured.</summary>
     public static readonly IReadOnlyList<int> Sizes = [5, 10, 20];
 
+    /// <summary>Significant directions that the full sample does not confirm.</summary>
+    internal FalseClaims FalseDirections { get; init; } = new(0, null);
+
     /// <summary>Draws subsamples from a scenario's runs and evaluates each after every seed.</summary>
     /// <param name="runs">The full sample.</param>
     /// <param name="mostSeeds">The final size of each subsample.</param>
@@ -59,7 +62,8 @@ public sealed record Audit(string Scenario, int Runs, int Studies, int MostSeeds
         int largest = Math.Min(mostSeeds, seeds.Length);
         return new Audit(runs[0].Key.Scenario, seeds.Length, studies, largest,
             [.. Sizes.Where(size => size <= largest).Select(size => CoverageOf(found, size))],
-            Claims(found, of => of.Differences), Claims(found, of => of.Equivalences));
+            Claims(found, of => of.Differences), Claims(found, of => of.Equivalences))
+        { FalseDirections = Claims(found, of => of.Directions) };
     }
 
     private static Coverage CoverageOf(Findings[] found, int size)
@@ -85,12 +89,15 @@ public sealed record Audit(string Scenario, int Runs, int Studies, int MostSeeds
     {
         private readonly HashSet<string> differences = [];
         private readonly HashSet<string> equivalences = [];
+        private readonly HashSet<string> directions = [];
 
         public List<(int Seeds, string Kind, bool Holds)> Intervals { get; } = [];
 
         public IReadOnlySet<string> Differences => differences;
 
         public IReadOnlySet<string> Equivalences => equivalences;
+
+        public IReadOnlySet<string> Directions => directions;
 
         public void Add(JudgedStudy study, int seeds)
         {
@@ -144,6 +151,19 @@ public sealed record Audit(string Scenario, int Runs, int Studies, int MostSeeds
 
             if (judged.Claim is Claim.Equivalent && (mean.Low - error > margin || mean.High + error < -margin))
                 equivalences.Add(kind);
+            if (judged.Direction is not null && !ConfirmsDirection(judged, all, error)) directions.Add(kind);
+        }
+
+        /// <summary>The full sample of equal sets contradicts neither direction, so it must show the claimed one.
+        /// </summary>
+        private static bool ConfirmsDirection(Judged judged, PairedSample all, double error)
+        {
+            bool isBelow = judged.Sample!.Mean < 0;
+            bool isOfMean = judged.IsOfWindow || (judged.Claim is Claim.Better or Claim.Worse && !judged.IsOfMost);
+            if (!isOfMean)
+                return (isBelow ? all.Below : all.Above) / (double)all.N - 1 / Math.Sqrt(all.N) > 0.5;
+            Bounded mean = new(all.Mean, all.Bound);
+            return isBelow ? mean.Low + error < 0 : mean.High - error > 0;
         }
     }
 }

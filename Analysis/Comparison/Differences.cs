@@ -21,17 +21,13 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
     /// sequential test's and <see cref="Bet"/>. The confidence interval must also be beyond the margin, because the
     /// interval allows for rare runs that the sample missed.
     /// </remarks>
-    public double P
-    {
-        get
-        {
-            double margin = Margin ?? 0;
-            if (Confirming is { } confirming) return SequentialTest.POfMost(Sample!, margin, confirming);
-            if (!IsOfWindow) return SequentialTest.P(Sample!, margin);
-            if (!IsBeyondMargin) return 1;
-            return Math.Min(1, 2 / (Bet + SequentialTest.AgainstMean(Tested!, Math.CopySign(margin, Tested!.Mean))));
-        }
-    }
+    public double P => PBeyond(Margin ?? 0, Confirming, Bet);
+
+    /// <summary>The p-value of a difference of any size: the same test with a margin of 0.</summary>
+    /// <remarks>An outcome that is too rare for any sample can outweigh a difference of any size. So this is a claim
+    /// about most runs, however many pairs there are. Only the window's metrics allow for such an outcome.</remarks>
+    internal double DirectionP =>
+        IsOfWindow || SequentialTest.IsMostly(Sample!) ? PBeyond(0, ConfirmingDirection, BetOnDirection) : 1;
 
     /// <summary>
     /// If censoring leaves only typical runs to judge, the pairs that are certainly beyond the margin, on the side of
@@ -39,8 +35,11 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
     /// </summary>
     internal int? Confirming { get; private init; }
 
+    /// <summary>The same for a margin of 0.</summary>
+    private int? ConfirmingDirection { get; init; }
+
     /// <summary>Whether the whole confidence interval is beyond the equivalence margin.</summary>
-    internal bool IsBeyondMargin => Typical!.High < -(Margin ?? 0) || Typical.Low > (Margin ?? 0);
+    internal bool IsBeyondMargin => IsBeyond(Margin ?? 0);
 
     /// <summary>
     /// The sample for the significance test. If halts censored some runs, the better-looking set gets worst-case values
@@ -56,6 +55,9 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
 
     /// <summary>The distribution-free e-value for a mean beyond the margin.</summary>
     private double Bet { get; init; }
+
+    /// <summary>The same for a margin of 0.</summary>
+    private double BetOnDirection { get; init; }
 
     internal bool IsOfWindow { get; private init; }
 
@@ -120,6 +122,16 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
         };
     }
 
+    private double PBeyond(double margin, int? confirming, double bet)
+    {
+        if (confirming is { } certain) return SequentialTest.POfMost(Sample!, margin, certain);
+        if (!IsOfWindow) return SequentialTest.P(Sample!, margin);
+        if (!IsBeyond(margin)) return 1;
+        return Math.Min(1, 2 / (bet + SequentialTest.AgainstMean(Tested!, Math.CopySign(margin, Tested!.Mean))));
+    }
+
+    private bool IsBeyond(double margin) => Typical!.High < -margin || Typical.Low > margin;
+
     /// <summary>Adds an unknown difference for each pair that lacks a period, unless half of them do. It counts
     /// against any verdict, as leaving it out would favour the set that recovers later.</summary>
     private static Bounded[] WithLacking(Bounded[] known, int common)
@@ -156,10 +168,11 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
             return this with { IsCensoredForGood = isForGood && Sample.HasError && !mayProveHarm };
         }
 
-        int? confirming = needsMean ? null : differences.Count(Confirms);
+        int? confirming = CountBeyond(margin);
         return this with
         {
             Confirming = confirming,
+            ConfirmingDirection = CountBeyond(0),
             IsCensoredForGood = isForGood || needsMean,
             // Equal differences share a p-value only if they are censored alike.
             Course = FormattableString.Invariant($"{Course} {confirming}"),
@@ -167,7 +180,8 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
 
         double MedianOf(Func<Bounded, double> end) => Median.Of([.. differences.Select(end)], "")!.Value;
 
-        bool Confirms(Bounded difference) => Sample!.Mean < 0 ? difference.High < -margin : difference.Low > margin;
+        int? CountBeyond(double size) =>
+            needsMean ? null : differences.Count(one => Sample!.Mean < 0 ? one.High < -size : one.Low > size);
     }
 
     /// <summary>
@@ -219,10 +233,14 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
             IsOfWindow = true,
             IsCensoredForGood = DependsOnCensored(censored, lows.Average(), highs.Average()),
             Tested = sample,
-            Bet = BoundedMean.Evidence(tested, sample.Mean < 0 ? most : least, Math.CopySign(Margin ?? 0, sample.Mean)),
+            Bet = BetBeyond(Margin ?? 0),
+            BetOnDirection = BetBeyond(0),
             AtWorst = censored == 0 || !double.IsFinite(most - least) ? null
                 : InWindow(worst, least, most, unit, rates),
         };
+
+        double BetBeyond(double margin) =>
+            BoundedMean.Evidence(tested, sample.Mean < 0 ? most : least, Math.CopySign(margin, sample.Mean));
 
         PairedSample SampleOf(double[] values) =>
             PairedSample.Of([.. values.Select(value => new Bounded(value))])! with { SameRuns = Sample!.SameRuns };

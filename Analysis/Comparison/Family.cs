@@ -15,6 +15,8 @@ public sealed class Family
 
     private readonly Dictionary<string, (double Weight, double AdjustedP)> claims = [];
 
+    private readonly (Differences Of, double Weight)[] weighted;
+
     /// <summary>Weights the hypotheses, and adjusts their p-values.</summary>
     /// <param name="differences">Indexed by metric (primary metrics first), then by set.</param>
     /// <param name="decisive">The number of primary metrics.</param>
@@ -25,7 +27,7 @@ public sealed class Family
             .ExceptBy(first.Select(one => one.Course), one => one.Course)];
         double share = first.Length == 0 ? 0 : rest.Length == 0 ? 1 : ShareOfDecisive;
         int parts = rest.Sum(Parts);
-        (Differences Of, double Weight)[] weighted =
+        weighted =
         [
             .. first.Select(one => (one, share / first.Length)),
             .. rest.Select(one => (one, (1 - share) * Parts(one) / parts)),
@@ -69,6 +71,23 @@ public sealed class Family
         return (claim, pairs.Typical!.Span is ( <= 0, >= 0) ? null : pairs.SeedsFor(
             BoundedMean.SeedsFor(pairs.Tested!, pairs.Typical, margin ?? 0, FiniteEvidenceFor(pairs))));
     }
+
+    /// <summary>The significant direction of paired differences; null for none.</summary>
+    /// <remarks>The directions share an error rate of their own, so they change no verdict.</remarks>
+    internal PairedDirection? DirectionOf(Differences pairs, Criterion criterion)
+    {
+        if (criterion.IsHigherGood is not { } isHigherGood || !IsTested(pairs)) return null;
+        // Differences that count as one hypothesis may still be censored differently near 0.
+        if (!(pairs.DirectionP <= Judgement.Alpha && AdjustedDirections[pairs.Course] <= Judgement.Alpha)) return null;
+        double mean = pairs.Tested!.Mean;
+        // If rare pairs outweigh the typical one, neither set is ahead.
+        if (!pairs.IsOfWindow && pairs.Typical!.Value * mean < 0) return null;
+        return mean > 0 == isHigherGood ? PairedDirection.Ahead : PairedDirection.Behind;
+    }
+
+    /// <summary>The Holm-adjusted p-value of each hypothesis's direction.</summary>
+    private Dictionary<string, double> AdjustedDirections => field ??= weighted.Select(one => one.Of.Course)
+        .Zip(Holm.Adjusted([.. weighted.Select(one => (one.Of.DirectionP, one.Weight))])).ToDictionary();
 
     /// <summary>Which of two parameter sets is better if every censored value is replaced by its worst case.</summary>
     internal WorstCaseLead LeadAtWorst(Differences pairs) => pairs.AtWorst is { IsBeyondMargin: true } worst

@@ -16,10 +16,21 @@ public sealed partial record JudgedStudy
         return Array.ConvertAll(judged, metric => metric with
         {
             Against = [.. metric.Against.Select((others, first) =>
-                others.Select((pair, k) => Reserve(pair, metric, first, first + 1 + k)).ToArray())],
+                others.Select((pair, k) => ReserveBoth(pair, metric, first, first + 1 + k)).ToArray())],
         });
 
         bool LacksRestarts(int set, int other) => isCut[set] || (isStuck[set] && !isStuck[other]);
+
+        // A direction is a verdict with a margin of 0, so the same rules withhold it.
+        Judged ReserveBoth(Judged pair, JudgedMetric metric, int first, int later)
+        {
+            Judged reserved = Reserve(pair, metric, first, later);
+            if (pair.Direction is not { } direction) return reserved;
+            if (pair.Claim == direction.AsVerdict()) return reserved with { Direction = reserved.Claim.AsDirection() };
+            Judged anySize = Reserve(
+                pair with { Claim = direction.AsVerdict() }, metric with { Margin = 0 }, first, later);
+            return reserved with { Direction = anySize.Claim.AsDirection() };
+        }
 
         Judged Reserve(Judged pair, JudgedMetric metric, int first, int later)
         {

@@ -50,6 +50,18 @@ public sealed record Judged(SetFigure Figure, Estimate? Difference, PairedSample
     internal bool HidesHarm { get; init; }
 
     internal WorstCaseLead AtWorst { get; init; }
+
+    /// <summary>The direction that is significant with a margin of 0; null for none.</summary>
+    internal PairedDirection? Direction { get; init; }
+
+    /// <summary>Whether the direction is significant, and the runs leave open only if the change exceeds the margin.
+    /// Its CI then contains the margin, or no sample is expected to tell them apart.</summary>
+    internal bool IsAtMargin(double? margin)
+    {
+        if (Claim is not Claim.Undecided || Direction is null) return false;
+        double end = Math.CopySign(margin ?? 0, Sample!.Mean);
+        return SeedsNeeded is null || (Difference!.Low <= end && end <= Difference.High);
+    }
 }
 
 /// <summary>The verdicts on a scenario's sets under one condition and model variant.</summary>
@@ -86,6 +98,9 @@ public sealed record JudgedMetric(MetricDefinition Metric, Criterion Criterion, 
 
     /// <summary>Whether it is a primary latency over whole runs, whose periods rank the sets instead.</summary>
     internal bool IsPooled { get; init; }
+
+    /// <summary>Whether the scenario names it under <c>decides</c>.</summary>
+    internal bool IsPrimary { get; init; }
 
     /// <summary>Its position in files.</summary>
     internal int Place { get; init; }
@@ -265,7 +280,7 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     [
         .. from metric in Metrics.Take(Decisive)
            from set in metric.Others.Concat(IsOfUpgrade ? OfLeader(metric) : [])
-           where set is { CannotDiffer: false, IsCostOfChange: false }
+           where set is { CannotDiffer: false, IsCostOfChange: false } && !set.IsAtMargin(metric.Margin)
            where set.Claim is Claim.Undecided || (set.IsOfMost && set.Sample!.N < SequentialTest.FewestForMean)
                || (set.Claim is Claim.Identical && Study.Seeds < SequentialTest.FewestForMean
                    && !(set.IsOfWindow && !set.Difference!.HasSpread))
@@ -338,7 +353,8 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
         Criterion criterion = criteria.Of(metric.Metric);
         double? margin = criteria.MarginOf(metric);
         return new JudgedMetric(metric.Metric, criterion, margin, metric.Sets[0], [.. differences.Select((others, i) =>
-            others.Select((pairs, k) => Judge(i, i + 1 + k, pairs)).ToArray())]);
+            others.Select((pairs, k) => Judge(i, i + 1 + k, pairs)).ToArray())])
+        { IsPrimary = criteria.IsPrimary(metric.Metric.Name) };
 
         Judged Judge(int earlier, int later, Differences pairs)
         {
@@ -354,6 +370,8 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
                 MeanBeside = pairs.Typical is { } typical ? SetFigure.Beside(typical, pairs.Sample!, margin) : null,
                 IsOfWindow = pairs.IsOfWindow,
                 AtWorst = family.LeadAtWorst(pairs),
+                Direction = claim is Claim.Undecided or Claim.Equivalent ? family.DirectionOf(pairs, criterion)
+                    : claim.AsDirection(),
                 IsUnpaired = !criteria.ArePaired(set.Set, against.Set),
             };
         }

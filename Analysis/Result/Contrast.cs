@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Statistics;
 
@@ -8,6 +9,9 @@ namespace FlowSim.Analysis.Result;
 /// <param name="Verdict">The test's verdict on the set, relative to the reference.</param>
 public sealed record Contrast(string Metric, string Unit, string Condition, string Set, string Reference, Claim Verdict)
 {
+    /// <summary>A change within this share of the margin is about as large.</summary>
+    private const double AboutMargin = 0.25;
+
     /// <summary>Whether a difference holds only for most runs, as too few pairs or censored ones leave no verdict on
     /// means.</summary>
     public bool IsOfMostRuns => !IsOfWindow && Judgement.IsOfMost(Verdict, Pairs, IsMeanUnknown);
@@ -19,12 +23,18 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     /// </summary>
     internal bool IsOpenAndCensored => Verdict is Claim.Incomplete || (Verdict is Claim.Undecided && IsMeanCensored);
 
+    /// <summary>Whether that is so, and the set's own value is only a bound.</summary>
+    internal bool HidesOwnValue => IsOpenAndCensored && Compared.Set is { Censoring: not Bound.None };
+
     private bool IsMeanCensored { get; init; }
 
     internal bool IsOfWindow { get; init; }
 
     /// <inheritdoc cref="JudgedMetric.IsPooled"/>
     internal bool IsPooled { get; init; }
+
+    /// <inheritdoc cref="JudgedMetric.IsPrimary"/>
+    internal bool IsPrimary { get; init; }
 
     /// <inheritdoc cref="Judged.IsCostOfChange"/>
     internal bool IsCostOfChange { get; init; }
@@ -80,6 +90,27 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     /// <summary>Whether the set is significantly better (true) or worse (false) if the values that halts censored count
     /// at their worst; null if neither. This can decide a comparison whose verdict is open.</summary>
     public bool? IsBetterAtWorst { get; init; }
+
+    /// <inheritdoc cref="Judged.Direction"/>
+    [JsonInclude]
+    internal PairedDirection? Direction { get; init; }
+
+    /// <summary>Whether the set has a significant gain that is not known to be negligible.</summary>
+    internal bool IsAhead => Direction is PairedDirection.Ahead && !IsEqual;
+
+    /// <summary>The same for a loss.</summary>
+    internal bool IsBehind => Direction is PairedDirection.Behind && !IsEqual;
+
+    /// <inheritdoc cref="Judged.IsAtMargin"/>
+    internal bool IsAtMargin { get; init; }
+
+    /// <summary>Whether the mean change is about as large as the margin, and may equal it.</summary>
+    internal bool IsAboutMargin =>
+        IsAtMargin && Math.Abs(Math.Abs(MeanDifference ?? 0) - (Margin ?? 0)) < AboutMargin * Margin;
+
+    /// <summary>The seeds that should give a verdict; null if more are unlikely to help. A forecast divides by the
+    /// distance from the margin, so it is mere chance if that may be 0.</summary>
+    internal int? SeedsToDecide => SeedsNeeded is { } seeds && !IsAboutMargin ? Math.Max(seeds, Pairs + 1) : null;
 
     /// <summary>The two compared estimates. Metrics whose ideal is 0 use absolute values.</summary>
     internal (IntervalEstimate? Set, IntervalEstimate? Reference) Compared { get; init; }
@@ -138,7 +169,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
 
     /// <summary>The same difference, as neither better nor worse.</summary>
     internal Contrast Undirected =>
-        this with { Verdict = IsSignificant ? Claim.Differs : Verdict, IsHigherBetter = null };
+        this with { Verdict = IsSignificant ? Claim.Differs : Verdict, IsHigherBetter = null, Direction = null };
 
     /// <summary>By how much the set is better in the typical pair; negative if it is worse.</summary>
     internal double MedianGain => Sign * (Difference?.Value ?? 0);
@@ -182,6 +213,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
         Set = Reference,
         Reference = Set,
         Verdict = Verdict is Claim.Better ? Claim.Worse : Verdict is Claim.Worse ? Claim.Better : Verdict,
+        Direction = Direction?.Opposite(),
         Compared = (Compared.Reference, Compared.Set),
         AtWorst = AtWorst with { Sign = -AtWorst.Sign },
         IsBetterAtWorst = !IsBetterAtWorst,
@@ -213,7 +245,16 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
         Judged judged = metric.Against[reference][set - reference - 1];
         if (judged.IsUnpaired || judged.IsUntested) return null;
         SetFigure other = reference == 0 ? metric.Baseline : metric.Others[reference - 1].Figure;
-        return new Contrast(metric.Metric.Name, metric.Metric.Unit, there.Name, judged.Figure.Set, other.Set,
+        return From(metric, judged, other, there.Name);
+    }
+
+    /// <summary>A set's comparison with the baseline in the base case.</summary>
+    internal static Contrast WithBaseline(JudgedMetric metric, Judged judged) =>
+        From(metric, judged, metric.Baseline, JudgedThere.Calm);
+
+    private static Contrast From(JudgedMetric metric, Judged judged, SetFigure other, string condition)
+    {
+        return new Contrast(metric.Metric.Name, metric.Metric.Unit, condition, judged.Figure.Set, other.Set,
             judged.Claim)
         {
             SetValue = judged.Figure.Estimate?.Value,
@@ -229,6 +270,9 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
             SeedsNeeded = judged.SeedsNeeded,
             IsOfWindow = judged.IsOfWindow,
             IsPooled = metric.IsPooled,
+            IsPrimary = metric.IsPrimary,
+            Direction = judged.Direction,
+            IsAtMargin = judged.IsAtMargin(metric.Margin),
             IsCostOfChange = judged.IsCostOfChange,
             FavoursSlower = judged.FavoursSlower,
             HidesHarm = judged.HidesHarm,

@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Result;
 /// <summary>What a comparison of parameter sets recommends.</summary>
 public enum DecisionOutcome
 {
-    /// <summary>One set wins, or several tie for first.</summary>
+    /// <summary>One set wins, or several that each beat the baseline tie for first.</summary>
     Winner,
 
     /// <summary>The eligible sets are within the equivalence margins of each other, or identical.</summary>
@@ -89,6 +89,10 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     /// <summary>Total seeds that would likely separate <see cref="NotRuledOut"/> from the first set, at most 500; null
     /// if there is no such set, or more seeds cannot help.</summary>
     public int? SeedsNeeded { get; init; }
+
+    internal SeedForecast Forecast { get; init; } = new([]);
+
+    internal BaselineStanding Standing { get; init; } = new("");
 
     /// <summary>The leading set, which the report's conclusion describes; null if no set is eligible.</summary>
     public string? Leader { get; init; }

@@ -6,11 +6,11 @@ namespace FlowSim.Analysis.Result;
 
 /// <summary>
 /// Ranks parameter sets. A set beats another if, across the conditions, it is better in one primary metric and worse in
-/// none. The unbeaten eligible sets win, provided that each beats some set.
+/// none. A single unbeaten eligible set wins, and several do if each beats the baseline.
 /// </summary>
 /// <remarks>A halt never helps a set: censored values count at their worst, both in the ranking and in pairwise
 /// comparisons.</remarks>
-internal sealed class DecisionRule
+internal sealed partial class DecisionRule
 {
     private readonly IReadOnlyList<JudgedThere> worlds;
     private readonly Shortlist? limits;
@@ -29,6 +29,9 @@ internal sealed class DecisionRule
     private readonly string[] sets;
 
     private readonly HashSet<(string Set, string Other)> beats = [];
+
+    /// <summary>The pairs in which the first set has a significant gain of any size, and nothing against it.</summary>
+    private readonly HashSet<(string Set, string Other)> ahead = [];
 
     /// <summary>Determines which sets beat which.</summary>
     /// <param name="worlds">The sets in each condition or model variant.</param>
@@ -56,9 +59,11 @@ internal sealed class DecisionRule
                 // A withheld verdict may hide a trade-off.
                 bool lacksRestarts = unfinished.Contains(other) || stuck.Contains(other);
                 if (lacksRestarts && aims.Any(aim => aim.Verdict is Claim.Incomplete)) continue;
-                if (aims.Any(aim => aim.Prevails) && !aims.Any(aim => aim.IsCost || aim.IsSuspect)
-                    && !FailsMore(set, other) && !SettlesLater(set, other))
-                    beats.Add((set, other));
+                bool prevails = aims.Any(aim => aim.Prevails), isAhead = IsAheadWithoutLoss(aims);
+                if (!(prevails || isAhead) || aims.Any(aim => aim.IsCost || aim.IsSuspect)) continue;
+                if (FailsMore(set, other) || SettlesLater(set, other)) continue;
+                if (prevails) beats.Add((set, other));
+                if (isAhead) ahead.Add((set, other));
             }
         }
 
@@ -66,7 +71,8 @@ internal sealed class DecisionRule
             there.Judged.Groups.Where(set => holds(set, there.Judged.Criteria)).Select(set => set.Name)))];
     }
 
-    /// <summary>The set with which the decision compares its leader, if it can. It changes no rank.</summary>
+    /// <summary>The set that several winners must each beat, and with which the decision compares its leader.
+    /// </summary>
     public string Baseline { get; init; }
 
     public Decision Decide()
@@ -76,6 +82,7 @@ internal sealed class DecisionRule
         string[] front = [.. eligible.Where(set => !eligible.Any(other => beats.Contains((other, set))))];
         // Verdicts need not be transitive. If every eligible set is beaten, they form a cycle, so keep them all.
         if (front.Length == 0) front = eligible;
+        front = InOrderOfDirections(front);
         (string Set, string Other, Contrast[] Aims)[] pairs =
         [
             .. from at in Enumerable.Range(0, front.Length)
@@ -85,13 +92,16 @@ internal sealed class DecisionRule
         ];
         DecisionOutcome outcome = OutcomeOf([.. excluded.Values], eligible, front, [.. pairs.Select(one => one.Aims)]);
         (string? leader, string? reference) =
-            outcome is DecisionOutcome.Winner ? (front[0], ReferenceOf(front[0], eligible))
+            outcome is DecisionOutcome.Winner && front is [var only] ? (only, ReferenceOf(only, eligible))
+            : outcome is DecisionOutcome.Winner ? (front[0], Incumbent)
             : pairs.Length > 0 ? MostTelling(pairs)
             : (front.FirstOrDefault(), front.Length == 0 ? null : ReferenceOf(front[0], eligible));
         Contrast[] aims = reference is null ? [] : [.. Aims(leader!, reference).OrderByDescending(aim => aim.Size)];
+        Queue<string> leading = new(front);
+        string[] ordered = Array.ConvertAll(sets, set => front.Contains(set) ? leading.Dequeue() : set);
         PlacedSet[] ranking =
         [
-            .. sets.Select(set => new PlacedSet(set, excluded[set] ?? PlaceOf(set),
+            .. ordered.Select(set => new PlacedSet(set, excluded[set] ?? PlaceOf(set),
                 [.. sets.Where(other => beats.Contains((set, other)))]) { HarmKinds = [.. harms.Of(set)] })
                 .OrderBy(set => PlaceAtWorst(set, eligible))
                 .ThenBy(set => set.Place is SetPlace.Halts ? harms.RunsWith(Harm.Halt, set.Set) : 0),
@@ -99,11 +109,15 @@ internal sealed class DecisionRule
         string[] unbeaten = outcome is not (DecisionOutcome.Winner or DecisionOutcome.Inconclusive) ? []
             : [.. ranking.Select(set => set.Set).Intersect(front)];
         string[] rivals = [.. unbeaten.Skip(1).Where(set => !AreEqual(Aims(set, unbeaten[0])))];
+        SeedForecast forecast =
+            new([.. rivals.Select(set => Array.FindAll(Aims(set, unbeaten[0]), SeedForecast.IsOpen))]);
         return new Decision(outcome, ranking)
         {
             Best = outcome is DecisionOutcome.Winner ? [.. unbeaten.Except(rivals)] : [],
             NotRuledOut = [.. rivals.Where(set => !IsUnranked(set))],
-            SeedsNeeded = rivals.Max(set => SeedsToSeparate(set, unbeaten[0])),
+            SeedsNeeded = forecast.AtMost,
+            Forecast = forecast,
+            Standing = StandingIn(ranking, front, eligible),
             AreEquivalent = pairs.Length > 0 && pairs.All(pair => AreEqual(pair.Aims)),
             Contenders = [.. front.Where(set => Aims(set, front[0]) is var versus
                 && (versus.Any(aim => aim.IsGain) || !versus.Any(aim => aim.IsSuspect)))],
@@ -167,9 +181,10 @@ internal sealed class DecisionRule
         if (pairs.Any(IsTradeOff)) return DecisionOutcome.TradeOff;
         if (pairs.Any(IsOneSided) || front.Any(set => Trails(set, eligible))) return DecisionOutcome.Inconclusive;
         if (falseGains is not []) return WithoutWinner(falseGains, pairs);
-        if (front.All(set => eligible.Any(other => beats.Contains((set, other))))) return DecisionOutcome.Winner;
+        if (front.All(BeatsIncumbent)) return DecisionOutcome.Winner;
         if (front.Any(set => worlds.Any(there => there.Judged.LacksPeriod(set)))) return DecisionOutcome.Inconclusive;
-        if (pairs.All(AreEqual)) return DecisionOutcome.Equivalent;
+        // If only some of the leaders beat the baseline, "equivalent" would hide that a change pays.
+        if (pairs.All(AreEqual) && !front.Any(BeatsIncumbent)) return DecisionOutcome.Equivalent;
         return WithoutWinner(pairs.SelectMany(aims => aims), pairs);
     }
 
@@ -224,15 +239,6 @@ internal sealed class DecisionRule
 
     private static bool IsCutShort(JudgedThere there, string set) =>
         there.Judged.IndexOf(set) is >= 0 and var at && there.Judged.Groups[at].Runs.Any(CensoredValues.IsHalted);
-
-    /// <summary>
-    /// Total seeds that would likely separate two sets; null if more seeds cannot help. Ignores rare halts, which would
-    /// need hundreds of seeds.
-    /// </summary>
-    private int? SeedsToSeparate(string set, string first) => Aims(set, first)
-        .Where(aim => aim is { Verdict: Claim.Undecided, CannotDiffer: false, IsDueToSlowness: false }
-            && !(aim.Metric == WindowMetrics.Halted.Name && JudgedStudy.IsRare(aim.Higher + aim.Lower, aim.Pairs)))
-        .Min(aim => (int?)Math.Max(aim.Pairs + 1, aim.SeedsNeeded ?? SeedsNeeded.Most));
 
     /// <remarks>A latency is measured if any of its ranking periods is.</remarks>
     private IEnumerable<string> Unmeasured() =>

@@ -296,6 +296,8 @@ public sealed record ScenarioResult
 
     internal LowestCell? Lowest { get; init; }
 
+    internal ParameterSweep? Sweep { get; init; }
+
     /// <summary>What explains the finality latency, if the speed of the network varies.</summary>
     internal IReadOnlyList<MetricEstimate> Causes { get; init; } = [];
 

@@ -139,7 +139,7 @@ public static class SetEvaluation
 
         // Secondary metrics are tested only against the first set, so judge the leaders again.
         string[] leaders = [.. ((string?[])[baseline, decision.Leader, decision.Reference]).OfType<string>()
-            .Union([.. decision.Winners, .. decision.Contenders])];
+            .Union([.. decision.Winners, .. decision.Contenders, decision.Standing.Candidate ?? baseline])];
         JudgedThere[] few = [.. worlds.Where(there => there.Judged.IndexOf(baseline) >= 0)
             .Select(there => there with { Judged = there.Judged.Among(leaders) })];
         return result with
@@ -221,33 +221,28 @@ public static class SetEvaluation
         }
     }
 
-    /// <summary>
-    /// Collects the drawbacks of each winning set relative to the baseline set. If the baseline is a winner, all
-    /// winners are also compared with the runner-up. Without a winner, the leading sets are used.
-    /// </summary>
+    /// <summary>Collects the drawbacks of the winners or, without any, of the leading sets. They are relative to the
+    /// baseline, and those of the baseline to the runner-up.</summary>
     private static IEnumerable<Drawback> DrawbacksOf(IReadOnlyList<JudgedThere> worlds, Decision decision)
     {
         string baseline = worlds[0].Judged.Study.Sets[0];
-        IReadOnlyList<string> sets = decision.Winners.Count > 0 ? decision.Winners
-            : worlds[0].Judged.IsOfUpgrade ? [.. decision.At(SetPlace.Unbeaten).Take(1)]
-            : decision.Leader is { } leader
-                ? [.. ((string[])[leader]).Union(decision.Contenders.Where(set => !IsBaseline(set)))]
-            : [];
-        // Secondary metrics are tested only against the baseline, so compare tied winners again, with the runner-up as
-        // the baseline.
-        JudgedThere[]? tie = decision is { Winners.Count: > 1, Reference: { } runnerUp } && sets.Any(IsBaseline)
-            ? [.. worlds.Where(there => there.Judged.IndexOf(runnerUp) >= 0)
-                .Select(there => there with { Judged = there.Judged.Among([runnerUp, .. sets]) })]
-            : null;
-        return sets.SelectMany(set => (Drawback[])
-        [
-            .. decision.Reference is { } other && (tie is not null || IsBaseline(set))
-                ? Drawback.Of(tie ?? worlds, set, other)
-                : [],
-            .. Drawback.Of(worlds, set, baseline),
-        ]);
+        return from set in Leading().Union(decision.Standing.Improvers.Concat(decision.Standing.Ahead).Take(1))
+               let reference = set == baseline ? decision.Reference : baseline
+               where reference is not null
+               from drawback in Drawback.Of(worlds, set, reference)
+               select drawback;
 
-        bool IsBaseline(string set) => set == baseline;
+        IEnumerable<string> Leading()
+        {
+            if (decision.Winners.Count > 0) return decision.Winners;
+            if (worlds[0].Judged.IsOfUpgrade)
+            {
+                return decision.At(SetPlace.Unbeaten)
+                    .Where((set, i) => i == 0 || decision.PlaceOf(set).Beats is not []);
+            }
+
+            return decision.Leader is { } leader ? decision.Contenders.Except([baseline]).Prepend(leader) : [];
+        }
     }
 
     private static IEnumerable<ResultProblem> Overloads(JudgedThere there, bool isBase) =>

@@ -22,13 +22,17 @@ internal static class SetSymptoms
             orderby symptom.Kind
             select new ScopedSymptom(sample.Scope, symptom);
 
-        /// <summary>Whether every set has this kind of symptom under the same condition, over half as often and over
-        /// half as badly. A set that halts or forks is no proof that a lesser symptom can be avoided.</summary>
-        public bool AllSetsHave(ScopedSymptom symptom) => result.Samples
-            .Where(rival => rival.Scope with { Set = null } == symptom.Scope with { Set = null })
-            .All(rival => rival.Symptoms.Any(one => Rivals(one, symptom.Symptom)
-                || (one.Kind is SymptomKind.Fork or SymptomKind.Halt && one.Kind < symptom.Symptom.Kind
-                    && one.Each.Count == one.OfRuns)));
+        /// <summary>Whether no rival avoids a symptom.</summary>
+        public bool AllSetsHave(ScopedSymptom symptom) => !result.SetsThatAvoid(symptom).Any();
+
+        /// <summary>The rivals that have this kind of symptom at most half as often under the same condition, or under
+        /// half as badly. One that halts or forks as often is no proof that a lesser symptom can be avoided.</summary>
+        public IEnumerable<string> SetsThatAvoid(ScopedSymptom symptom) =>
+            from rival in result.Samples
+            where rival.Scope with { Set = null } == symptom.Scope with { Set = null }
+            where IsRival(result, rival.Scope.Set, symptom.Scope.Set)
+            where !rival.Symptoms.Any(one => Rivals(one, symptom.Symptom) || Hides(one, symptom.Symptom))
+            select rival.Scope.Set!;
 
         /// <summary>A set's symptoms that a rival lacks. With any, the set may lead, but is never called best.
         /// </summary>
@@ -41,7 +45,8 @@ internal static class SetSymptoms
 
         /// <summary>Whether a set's gossip exceeds its uplink, unlike a rival's. Its latency is then too low.</summary>
         public bool NeedsMoreUplink(string set) => result.SamplesOf(set).Where(ExceedsUplink).Any(own =>
-            result.Samples.Any(rival => rival.Scope.Condition == own.Scope.Condition && !ExceedsUplink(rival)));
+            result.Samples.Any(rival => rival.Scope.Condition == own.Scope.Condition && !ExceedsUplink(rival)
+                && IsRival(result, rival.Scope.Set, set)));
 
         /// <summary>Whether more of a set's transactions are refused or lost than of a rival that one could choose
         /// instead. That relieves its later stages.</summary>
@@ -55,6 +60,20 @@ internal static class SetSymptoms
         public bool MayLoseMore(string set) => result.SamplesOf(set)
             .Any(own => ExcessLosses(result, own).Any(excess => 2 * excess.Value > own.Runs.Average(FailedShare)));
     }
+
+    /// <summary>A set that is ruled out is no alternative to one that is not. A search still compares its proposals
+    /// with today's values, as the network runs those until a proposal replaces them.</summary>
+    private static bool IsRival(ScenarioResult result, string? rival, string? set)
+    {
+        return !IsRuledOut(rival) || IsRuledOut(set) || rival == result.Tune?.Today;
+
+        bool IsRuledOut(string? name) =>
+            result.Decision?.Ranking.FirstOrDefault(one => one.Set == name) is { Place: >= SetPlace.BreaksLimit };
+    }
+
+    private static bool Hides(SharedSymptom grave, SharedSymptom lesser) =>
+        grave.Kind is SymptomKind.Fork or SymptomKind.Halt && grave.Kind < lesser.Kind
+        && (long)grave.Each.Count * lesser.OfRuns >= (long)lesser.Each.Count * grave.OfRuns;
 
     /// <summary>The mean excess over each alternative, if it is beyond the margin.</summary>
     private static IEnumerable<Estimate> ExcessLosses(ScenarioResult result, ScopedRuns own)

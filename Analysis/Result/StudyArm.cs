@@ -40,6 +40,9 @@ public sealed record FactorLevel(string Factor, string Text, double? Value)
 
     internal FactorKind Kind { get; init; }
 
+    /// <summary>The value in its base unit, also for the inputs that data files have only as text.</summary>
+    internal double? Number { get; init; }
+
     /// <summary>Whether it is of the network, the faults, the Byzantine nodes or the outages.</summary>
     internal bool IsOfSurroundings { get; init; }
 

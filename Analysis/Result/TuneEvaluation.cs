@@ -58,9 +58,10 @@ public static class TuneEvaluation
         if (decision.Unmeasured.Count > 0) return new TuneChoice(TuneAdvice.Inconclusive, null, decision);
         if (front.FirstOrDefault(one => isOut || decision.Beats(one.Set!, today)) is { } best)
         {
-            return decision.Outcome is DecisionOutcome.Winner or DecisionOutcome.Equivalent
-                ? best with { Advice = TuneAdvice.Change }
-                : best with { Advice = TuneAdvice.NoSingleWinner };
+            // Leaders that are equivalent to the best proposal are no reason to doubt it.
+            bool isClear = decision.Outcome is DecisionOutcome.Winner
+                || (decision.AreEquivalent && decision.At(SetPlace.MissingRuns) is []);
+            return best with { Advice = isClear ? TuneAdvice.Change : TuneAdvice.NoSingleWinner };
         }
 
         if (decision.Outcome is DecisionOutcome.NoneEligible) return new(TuneAdvice.NoneEligible, null, decision);

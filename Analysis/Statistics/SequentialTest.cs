@@ -72,7 +72,7 @@ public static class SequentialTest
     /// <summary>
     /// Whether significantly more than half of the paired differences have the same sign as their mean.
     /// </summary>
-    private static bool IsMostly(PairedSample sample) =>
+    internal static bool IsMostly(PairedSample sample) =>
         IsMostly(sample.N, sample.Mean < 0 ? sample.Below : sample.Above);
 
     /// <summary>Whether <c>there</c>, a count of pairs, is a significant majority of n.</summary>

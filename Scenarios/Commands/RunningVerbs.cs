@@ -28,7 +28,8 @@ public static class CompareVerb
         Option<bool> all = new("--all-metrics") { Description = "Show all metrics, not only the headline metrics." };
         Option<string?> until = new("--until-decided")
         {
-            Description = "Add seeds, up to this many, until the primary metrics ('decides') have a verdict.",
+            Description = "Add seeds, up to this many, until the primary metrics ('decides') have a verdict or, near "
+                + "the margin, a significant direction.",
         };
         Command verb = new("compare", """
             Compare parameter sets in detail: choose the baseline set, metrics and seeds.

@@ -144,6 +144,15 @@ internal sealed class ArmLabels
         Costs = Of(decision.Costs),
         FalseGains = Of(decision.FalseGains),
         Open = Of(decision.Open),
+        Forecast = new([.. decision.Forecast.Rivals.Select(open => Of(open))]),
+        Standing = new(Of(decision.Standing.Baseline))
+        {
+            Improvers = Of(decision.Standing.Improvers),
+            Ahead = Of(decision.Standing.Ahead),
+            Contrasts = Of(decision.Standing.Contrasts),
+            Equivalent = Of(decision.Standing.Equivalent),
+            Trailing = Of(decision.Standing.Trailing),
+        },
         Leads = new(() => [.. decision.Leads.Value.Select(one =>
             one with { Set = Of(one.Set), Rivals = Of(one.Rivals), RuledOut = Of(one.RuledOut) })]),
     };

@@ -30,10 +30,15 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         Drawback? warned = result.Tune is { } tune ? new TuneText(result, tune).Warned : null;
         ILookup<string, Drawback> costs = PeriodCosts.Of(result).Concat(result.Drawbacks)
             .Where(one => one != warned && IsCost(one) && !quoted.Any(gain => Tells(gain, one)))
+            .Where(one => !IsAtThreshold(one))
             .ToLookup(one => one.Contrast.Set);
         IEnumerable<string> leaders = quoted.Select(gain => gain.Set).Union(Leaders(decision)).Take(MostLeaders);
         return Lists(leaders.SelectMany(set => costs[set]));
     }
+
+    /// <summary>The costs of the last swept value that meets the limits; null without any.</summary>
+    public Prose? AtThreshold(string set) => Lists(PeriodCosts.Of(result).Concat(result.Sweep!.Costs)
+        .Where(one => one.Contrast.Set == set && IsAtThreshold(one) && IsCost(one)));
 
     /// <summary>Sets with the same drawbacks share a list. Null without any.</summary>
     public Prose? Lists(IEnumerable<Drawback> drawbacks)
@@ -59,8 +64,14 @@ internal sealed class DrawbackSummary(ScenarioResult result)
     {
         if (result.Tune is not null) return result.Drawbacks.Select(one => one.Contrast.Set);
         IEnumerable<string> inFlowGo = result.BestInFlowGo?.Winners.Take(1) ?? [];
-        return inFlowGo.Concat(ReadoutLeads.Leaders(result, decision));
+        // Beside a threshold, the costs of values that the runs give no reason to choose would only distract.
+        bool hasNoChoice = result.Sweep is { Thresholds: [_, ..] } && decision.Standing.Candidate is null
+            && decision.Outcome is DecisionOutcome.Equivalent or DecisionOutcome.Inconclusive;
+        return hasNoChoice ? [] : inFlowGo.Concat(ReadoutLeads.Named(result, decision));
     }
+
+    private bool IsAtThreshold(Drawback one) => result.Sweep is { } sweep && sweep.Thresholds.Contains(one.Contrast.Set)
+        && one.Contrast.Reference == sweep.ReferenceFor(one.Contrast.Set, result);
 
     /// <summary>A significant loss, a suspected one in a deciding metric, or a rare harm, which a median hides.
     /// </summary>
@@ -105,7 +116,7 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         if (new ResultCells(result).Of(loss.Metric, loss.Set, loss.Condition) is not { } own)
             return $"worse in {Metrics([drawback])}";
         Prose values = LeaderGains.Values(result, loss, names);
-        if (drawback.Kind is DrawbackKind.NotSignificant) return $"{values} ({PairedChange.Verdict(loss)})";
+        if (drawback.Kind is DrawbackKind.NotSignificant) return $"{values} ({ContrastText.Word(loss)})";
         if (drawback.IsOffSchedule)
             return $"epochs end {own.Words} {(loss.SetValue < 0 ? "early" : "late")}"
                 + $"{MetricFormatter.Under(loss, result)}";

@@ -22,10 +22,9 @@ internal static class NextSteps
         {
             yield return new LabelledLine("lengthen", $"write {duration} in the scenario");
         }
-        else if (levels.Append(result).Max(SeedsToDecide) is { } most)
+        else if (levels.Append(result).Select(Forecast).MaxBy(one => one?.Seeds ?? (one is null ? -1 : 0)) is { } open)
         {
-            string compare = Command("compare", result.Scenario, context.Seeds);
-            yield return new LabelledLine("decide", Invariant($"{compare} --until-decided {most}"));
+            yield return ToDecide(open.Told, open.Seeds);
         }
         else if (result is { Kind: StudyKind.Comparison, Decision.Gains: [var gain, ..] }
             && gain is { IsOfMostRuns: true, IsMeanUnknown: false }
@@ -41,16 +40,39 @@ internal static class NextSteps
             yield return new LabelledLine("see why", Command("explain", run.Scenario, selection));
         }
 
+        LabelledLine ToDecide(Contrast told, int? seeds)
+        {
+            if (seeds is null) return new("seeds", $"more are unlikely to help: {WhyNoSeeds(told)}");
+            // --until-decided would stop at once, as it accepts a significant direction.
+            if (told.IsAtMargin) return new("decide", Command("run", result.Scenario, Invariant($" --seeds {seeds}")));
+            string compare = Command("compare", result.Scenario, context.Seeds);
+            return new("decide", Invariant($"{compare} --until-decided {seeds}"));
+        }
+
         string Command(string verb, string scenario, string more) =>
             $"{context.Program} {verb} {context.File} --scenario {Quote.Argument(scenario)}{more}{context.Options}";
     }
 
-    /// <summary>Null if more seeds would not help, or <c>compare</c> does not apply.</summary>
-    private static int? SeedsToDecide(ScenarioResult result) =>
-        result is { Decision.SeedsNeeded: { } needed, HasDefaultMetric: false }
-            and { Kind: StudyKind.Comparison or StudyKind.Divergence } and not { Arms: [{ Factors.Count: > 0 }, ..] }
+    /// <summary>The comparison that keeps a decision open, with the seeds that should decide it. Null if seeds do not
+    /// bear on the decision, or <c>compare</c> does not apply.</summary>
+    private static (Contrast Told, int? Seeds)? Forecast(ScenarioResult result)
+    {
+        if (result.Decision is not { Forecast.Telling: { } told } decision || !CanCompare(result)) return null;
+        // So few runs cannot give any verdict, and are no basis for saying that none will.
+        if (result.Seeds < decision.FewestSeeds) return (told, Math.Max(told.SeedsToDecide ?? 0, decision.FewestSeeds));
+        return (told, told.SeedsToDecide);
+    }
+
+    private static bool CanCompare(ScenarioResult result) =>
+        result is { HasDefaultMetric: false, Kind: StudyKind.Comparison or StudyKind.Divergence }
+            and not { Arms: [{ Factors.Count: > 0 }, ..] }
             and { Subject: AnswerSubject.Metrics or AnswerSubject.Risk or AnswerSubject.Impact }
-            && !(result.Arms.Count > 0 && new ArmText(result).IsBeyondSeeds)
-            ? Math.Clamp(needed / 100 * 100 + 100, 200, 500)
-            : null;
+        && !(result.Arms.Count > 0 && new ArmText(result).IsBeyondSeeds);
+
+    private static string WhyNoSeeds(Contrast told)
+    {
+        if (told.IsAboutMargin) return InconclusiveText.AboutMargin;
+        return told.IsOpenAndCensored ? "censored runs hide the size of the change"
+            : Invariant($"a verdict would take over {SeedsNeeded.Most}");
+    }
 }

@@ -100,8 +100,7 @@ internal sealed class BlockNotes(ScenarioResult result, BlockRow[] rows, Func<Bl
     {
         if (!result.RankingMetrics.Contains(result.RankedAs(key.Metric))) return null;
         if (Find(key)?.VersusBaseline is not { IsPooled: false, IsOpenOffZero: true } change) return null;
-        string margin = $"(margin {InconclusiveText.MarginOf(change)})";
-        if (change.SeedsNeeded is not { } seeds) return Invariant($"over {Statistics.SeedsNeeded.Most} {margin}");
-        return Invariant($"about {Math.Max(seeds, change.Pairs + 1)} {margin}");
+        if (change.SeedsToDecide is { } seeds) return Invariant($"about {seeds}");
+        return change.IsAboutMargin ? "no forecast near the margin" : Invariant($"over {Statistics.SeedsNeeded.Most}");
     }
 }

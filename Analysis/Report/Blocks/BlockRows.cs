@@ -5,22 +5,38 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Fills the cells of a block's row.</summary>
-/// <param name="isDetailed">Whether changes are in the metric's unit, with their intervals.</param>
+/// <summary>Fills the cells of a block's rows.</summary>
+/// <param name="isDetailed">Whether changes are in the metric's unit, and each set keeps its own interval.</param>
 internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
 {
     public const string Unmeasured = "-", NotReached = "not reached", NeverSettles = "unsettled";
 
     private readonly ResultCells cells = new(result);
 
-    public BlockRow Of(string label, EstimateKey key)
+    /// <summary>The rows of one block, and the margin of their changes. These share one unit, so that each can be
+    /// compared with the margin.</summary>
+    public (BlockRow[] Rows, string Margin) Fill(IEnumerable<(string Label, EstimateKey Key)> places)
+    {
+        BlockRow[] rows = [.. places.Select(place => WithValue(place.Label, place.Key))];
+        if (result.Sets.Count == 1) return (Array.ConvertAll(rows, VersusBaseCase), "");
+
+        Contrast?[] contrasts = Array.ConvertAll(rows, ContrastOf);
+        Contrast[] tested = [.. contrasts.OfType<Contrast>().Where(IsPrinted).Select(Shown)];
+        Contrast[] changes = [.. rows.Zip(contrasts).Where(one => HasChange(one.First, one.Second))
+            .Select(one => one.Second!)];
+        bool isInPercent = !isDetailed && changes is not [] && changes.All(PairedChange.HasPercent);
+        rows = [.. rows.Zip(contrasts, (row, change) => VersusBaseline(row, change, isInPercent))];
+        // A set's own interval says nothing about its verdict, so Results has that of the change instead.
+        if (!isDetailed && tested is not []) rows = Array.ConvertAll(rows, WithoutInterval);
+        return (rows, PairedChange.Margin(isInPercent ? changes : tested, isInPercent));
+    }
+
+    private BlockRow WithValue(string label, EstimateKey key)
     {
         BlockRow row = new(label, Unmeasured) { Key = key };
         if (Obstacle(key) is { } obstacle) return row with { Value = obstacle };
         if (CellOf(key) is not { } cell) return row;
-        row = row with { Value = cell.Amount.Text, Interval = Interval(cell), Tone = cell.Tone, Bar = Bar(cell) };
-        if (result.Sets.Count == 1) return VersusBaseCase(row, key);
-        return ContrastOf(key) is { Verdict: not Claim.NotMeasured } change ? VersusBaseline(row, change) : row;
+        return row with { Value = cell.Amount.Text, Interval = Interval(cell), Tone = cell.Tone, Bar = Bar(cell) };
     }
 
     /// <summary>Why a value would mislead; null if it would not.</summary>
@@ -48,6 +64,14 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         return cells.Of(key.Metric, key.Set, key.Condition);
     }
 
+    /// <summary>The comparison behind a row's verdict; null if it has none.</summary>
+    private Contrast? ContrastOf(BlockRow row)
+    {
+        if (row.Value is Unmeasured || Obstacle(row.Key!) is not null) return null;
+        if (ContrastOf(row.Key!) is not { Verdict: not Claim.NotMeasured } change) return null;
+        return change.Verdict is Claim.Incomplete && InconclusiveText.WithoutCases(change) is not null ? null : change;
+    }
+
     private Contrast? ContrastOf(EstimateKey key)
     {
         if (BlockTitle.CountsOtherNodes(result, key.Metric)) return null;
@@ -60,28 +84,47 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         return result.DivergedRuns.Between(key.Set, result.Sets[0], key.Condition);
     }
 
-    private BlockRow VersusBaseline(BlockRow row, Contrast change)
+    private BlockRow VersusBaseline(BlockRow row, Contrast? change, bool isInPercent)
     {
-        if (change.Verdict is Claim.Incomplete && InconclusiveText.WithoutCases(change) is not null) return row;
-        row = row with { Verdict = PairedChange.Verdict(change, cells.Deciding.Contains(change.Metric)) };
-        if (row is { Verdict: "better", Tone: Tone.Plain }) row = row with { Tone = Tone.Good };
-        if (change is { Difference: null or { Censoring: Bound.InPart } } or { AreTwins: true }) return row;
-        if (change is { Verdict: Claim.Identical, IsEqual: true } or { IsEndless: true } || row.Bar is null)
-            return row;
-        if (isDetailed) return With(row, PairedChange.Absolute(ExposureFigures.Shown(result, change)));
-        bool isCount = change.IsOfWindow && (change.Unit is "share" || ExposureMetrics.IsCount(change.Metric));
-        return isCount ? row : With(row, PairedChange.Relative(change));
+        if (change is null) return row;
+        row = row with { Verdict = ContrastText.Word(change) };
+        if (row.Tone is Tone.Plain) row = row with { Tone = ContrastText.ToneOf(change) };
+        if (!HasChange(row, change)) return row;
+        return With(row, isInPercent ? PairedChange.Relative(change) : PairedChange.Absolute(Shown(change)));
     }
 
-    /// <summary>No test compares a set with itself under another condition, so only the details have that.</summary>
-    private BlockRow VersusBaseCase(BlockRow row, EstimateKey key)
+    private bool HasChange(BlockRow row, Contrast? change)
     {
+        if (change is null or { Difference: null or { Censoring: Bound.InPart } } or { AreTwins: true }) return false;
+        if (change is { Verdict: Claim.Identical, IsEqual: true } or { IsEndless: true }) return false;
+        return row.Bar is not null && IsPrinted(change);
+    }
+
+    /// <summary>In Results, an upgrade's counts speak for themselves, and so does the state of the schedule.</summary>
+    private bool IsPrinted(Contrast change)
+    {
+        if (change.Metric == ScheduleDrift.Drift.Name) return false;
+        return isDetailed || !(change.IsOfWindow && (change.Unit is "share" || ExposureMetrics.IsCount(change.Metric)));
+    }
+
+    private Contrast Shown(Contrast change) => ExposureFigures.Shown(result, change);
+
+    /// <summary>No test compares a set with itself under another condition, so only the details have that.</summary>
+    private BlockRow VersusBaseCase(BlockRow row)
+    {
+        EstimateKey key = row.Key!;
         if (!isDetailed || result.Find(key.Metric, key.Set, key.Condition) is not { } one) return row;
         if (one.VersusBaseCase is not { Censoring: not Bound.InPart } change) return row;
         if (ShownMetrics.IsOfNodes(key.Metric) || row.Bar is null) return row;
         Figure figure = new MetricFormatter(key.Metric, [one.Estimate?.Value], change.Value).Of(change, isSigned: true);
         return With(row, figure) with { Verdict = ContrastText.NotTested };
     }
+
+    private static BlockRow WithoutInterval(BlockRow row) => row with
+    {
+        Value = row.Interval is DivergenceRows.ZeroMark ? row.Value + row.Interval : row.Value,
+        Interval = "",
+    };
 
     private static BlockRow With(BlockRow row, Figure change) =>
         row with { Change = change.Narrow.Text, ChangeInterval = change.Ends()?.Text ?? "" };

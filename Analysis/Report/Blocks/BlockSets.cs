@@ -10,6 +10,12 @@ internal sealed class BlockSets(ScenarioResult result)
     /// <summary>A ranking shows the baseline and the nine best other sets.</summary>
     private const int MostRanked = 10;
 
+    /// <summary>Whether the sets of a parameter's sweep are labelled by their values alone, under a caption that has
+    /// the <see cref="SweptKey"/>.</summary>
+    public bool ShowsValues { get; init; }
+
+    public string? SweptKey => ShowsValues ? result.Sweep?.Key : null;
+
     /// <summary>In a curve, the sets that are compared with each other are neighbours.</summary>
     public string[] All => field ??= result.Curve is null ? [.. result.Sets]
         : [.. result.Sets.GroupBy(set => SweepCurve.PlaceOf(result.LevelsOf(set))).SelectMany(same => same)];
@@ -48,6 +54,7 @@ internal sealed class BlockSets(ScenarioResult result)
 
     public string Name(string set)
     {
+        if (SweptKey is not null && result.LevelsOf(set).FirstOrDefault() is { } level) return SweepLabels.Brief(level);
         IEnumerable<string> series = result.Arms.Where(arm => arm.Set == set).Select(arm => arm.Series);
         if (LevelsIn(set).Any()) return string.Join(", ", series.Concat(LevelsIn(set).Select(SweepLabels.Brief)));
         if (result.Arms is [] && !result.LevelsOf(set).Any() && PrintedRates.ArmOf(result, set, null) is { } arm)

@@ -12,7 +12,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
 {
     private const string MedianLevel = "90% CI", MeanLevel = "95% CI";
 
-    private readonly BlockSets sets = new(result);
+    private readonly BlockSets sets = new(result) { ShowsValues = !isDetailed };
     private readonly BlockRows rows = new(result, isDetailed);
     private readonly BlockChoice choice = new(result);
 
@@ -74,15 +74,22 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     {
         (string metric, string condition) = subject;
         string title = BlockTitle.Of(result, metric, condition, BlockTitle.Unit(result, metric)) + sets.Axis;
-        BlockRow[] own = [.. shown.Select(set => rows.Of(sets.Label(set), new(metric, set, condition)))];
-        return Block(metric, title, own, row => $" with {sets.Name(row.Key!.Set)}");
+        (BlockRow[] own, string margin) =
+            rows.Fill(shown.Select(set => (sets.Label(set), new EstimateKey(metric, set, condition))));
+        return Block(metric, title, own, row => $" with {sets.Name(row.Key!.Set)}") with
+        {
+            Margin = margin,
+            HasOwnIntervals = isDetailed || margin is "",
+        };
     }
 
     /// <summary>With one set, the values to compare are those of its conditions and periods.</summary>
     private ResultBlock OfOnlySet(string metric, IEnumerable<BlockSubject> subjects)
     {
-        BlockRow[] own = [.. subjects.OrderBy(one => result.Conditions.ToList().IndexOf(one.Condition))
-            .Select(one => rows.Of(PlaceOf(one), new(one.Metric, result.Sets[0], one.Condition))).Where(HasValue)];
+        IEnumerable<(string, EstimateKey)> places = subjects
+            .OrderBy(one => result.Conditions.ToList().IndexOf(one.Condition))
+            .Select(one => (PlaceOf(one), new EstimateKey(one.Metric, result.Sets[0], one.Condition)));
+        BlockRow[] own = Array.FindAll(rows.Fill(places).Rows, HasValue);
         if (own is []) return BySet(subjects.First(), sets.All);
         if (own is [{ Key: { } only }]) return BySet(new(only.Metric, only.Condition), sets.All);
         string title = BlockTitle.Name(result, metric) + BlockTitle.Unit(result, metric);
@@ -124,6 +131,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
         string caption = Count(result.Seeds, "run") + (result.Sets.Count > 1 ? " per set" : "");
         if (MetricsOf(blocks).Any(DependsOnWindow))
             caption += $", observed for {PeriodText.Length(result.Divergence!)}";
+        if (sets.SweptKey is { } key) caption += $", by {key}";
         bool isCompared = blocks.SelectMany(block => block.Rows).Any(row => row.Verdict is not "");
         return isCompared ? $"{caption}, vs {Baseline()}" : caption;
     }

@@ -10,8 +10,17 @@ namespace FlowSim.Analysis.Report;
 internal sealed record ResultBlock(
     string Title, string Statistic, string Level, IReadOnlyList<BlockRow> Rows, IReadOnlyList<string> Notes)
 {
+    /// <summary>The equivalence margin, in the unit of the changes; empty without any.</summary>
+    public string Margin { get; init; } = "";
+
+    /// <summary>False if only the changes have intervals.</summary>
+    public bool HasOwnIntervals { get; init; } = true;
+
+    /// <summary>The title with the margin, as every format prints it.</summary>
+    public string Caption => Margin is "" ? Title : $"{Title} (margin {Margin})";
+
     /// <summary>The headings of <see cref="BlockRow.Cells"/>.</summary>
-    public string[] Headings => [Statistic, Level, "change", Level, "verdict"];
+    public string[] Headings => [Statistic, HasOwnIntervals ? Level : "", "change", $"its {Level}", "verdict"];
 
     /// <summary>The positions of the cells that some row fills.</summary>
     public static int[] FilledColumns(IEnumerable<ResultBlock> blocks) =>
@@ -31,7 +40,6 @@ internal sealed record BlockRow(string Label, string Value)
     /// <summary>The paired change from the baseline.</summary>
     public string Change { get; init; } = "";
 
-    /// <summary>Only the details have it.</summary>
     public string ChangeInterval { get; init; } = "";
 
     public string Verdict { get; init; } = "";

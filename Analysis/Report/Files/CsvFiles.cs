@@ -228,7 +228,11 @@ public sealed class Column<TRow>
     /// <summary>Whether the column is newer than 0.4.0. It then follows even those that a writer appends.</summary>
     internal bool IsAfter040 { get; init; }
 
-    internal static Column<TRow>[] NewestLast(IEnumerable<Column<TRow>> all) => [.. all.OrderBy(one => one.IsAfter040)];
+    /// <summary>Whether it is newer than 0.10.0, and so also follows the factors of a sweep.</summary>
+    internal bool IsAfter0100 { get; init; }
+
+    internal static Column<TRow>[] NewestLast(IEnumerable<Column<TRow>> all) =>
+        [.. all.OrderBy(one => (one.IsAfter0100, one.IsAfter040))];
 
     /// <summary>The columns that identify a row's run.</summary>
     public static IReadOnlyList<Column<TRow>> OfRun(Func<TRow, RunKey> key) =>

@@ -53,6 +53,9 @@ public static class CompareCsv
         new("any-low95", "Lower end of the Clopper-Pearson 95% CI of their share of `n`.",
             row => row.Figure.Any?.Share.Low),
         new("any-high95", "Upper end; it counts censored runs as affected.", row => row.Figure.Any?.Share.High),
+        new("direction", "`ahead` or `behind` if the difference is significant with a margin of 0; otherwise empty. "
+            + "It is the last column.", row => row.Set?.Direction is { } side ? Strings.NameOf(side) : null)
+        { IsAfter0100 = true },
     ];
 
     public static void Write(TextWriter text, JudgedStudy judged) => CsvFormat.WriteQualified(text,

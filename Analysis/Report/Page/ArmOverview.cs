@@ -134,7 +134,7 @@ internal sealed class ArmOverview(ScenarioResult result)
             Set = arm.Set,
             Contrast = change,
             Change = change?.Verdict is Claim.Identical ? "=" : ArmTable.Gap(change),
-            Tone = ContrastText.ToneOf(change?.Verdict ?? Claim.Undecided),
+            Tone = ContrastText.ToneOf(change),
         };
     }
 

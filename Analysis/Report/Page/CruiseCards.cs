@@ -76,7 +76,7 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
             Contrast = contrast,
             Change = contrast.Verdict is Claim.Identical ? "="
                 : new MetricFormatter(contrast).Cell(contrast.Difference, isSigned: true).Text,
-            Tone = ContrastText.ToneOf(contrast.Verdict),
+            Tone = ContrastText.ToneOf(contrast),
         };
     }
 
@@ -93,7 +93,7 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
         : $"vs {contrast.Reference}: {ContrastText.Verdict(contrast)}";
 
     private static string Judged(MetricEstimate one) =>
-        Text(one) + (one.VersusBaseline is { IsCost: true } ? " (worse)" : "");
+        Text(one) + (one.VersusBaseline is { IsCost: true } cost ? $" ({ContrastText.Word(cost)})" : "");
 
     private static string Text(MetricEstimate one) => DigitsOf(one).Cell(one.Estimate).Text;
 

@@ -67,7 +67,7 @@ internal static class DifferenceChart
             Set = change.Set,
             Scenario = own.Marks[0].Scenario,
         };
-        bool isGain = ContrastText.ToneOf(change.Verdict) is Tone.Good && result.MayBeBest(change.Set);
+        bool isGain = ContrastText.ToneOf(change) is Tone.Good && result.MayBeBest(change.Set);
         return new ChartRow(own.Label, figure.Cell.Text, figure.IsUnknown ? [] : [mark])
         {
             Badge = verdict,

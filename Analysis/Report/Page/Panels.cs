@@ -154,9 +154,9 @@ public sealed record MarginRow(
                     amounts.Paired(IntervalEstimate.Of(other.Difference, of)?.Between(other.Figure, metric.Baseline))
                         .Text, PlaceOf(metric, other))
                 {
-                    Label = ContrastText.Verdict(other)
-                        + (other is { Claim: Claim.Undecided, Difference: { Low: > 0 } or { High: < 0 } }
-                            ? $" ({InconclusiveText.Hint(of.Name, metric.Margin, other.SeedsNeeded, other.Sample!.N)})"
+                    Label = ContrastText.Verdict(metric, other)
+                        + (InconclusiveText.Hint(Contrast.WithBaseline(metric, other)) is { } hint
+                            ? $" ({hint})"
                             : ""),
                     Claim = Strings.NameOf(other.Claim),
                     IsOfMostRuns = other.IsOfMost,

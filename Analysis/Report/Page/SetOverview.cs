@@ -128,7 +128,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
                     Contrast = contrast,
                     Change = contrast.Verdict is Claim.Identical || contrast.Difference is null ? "="
                         : amounts.Cell(contrast.Difference, isSigned: true).Text,
-                    Tone = ContrastText.ToneOf(contrast.Verdict),
+                    Tone = ContrastText.ToneOf(contrast),
                 };
         }
     }

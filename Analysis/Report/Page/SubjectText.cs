@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
-using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.ContrastText;
 
 namespace FlowSim.Analysis.Report.Page;
@@ -48,7 +47,6 @@ internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawba
         return first switch
         {
             { IsEqual: true } => $"{name} is {Word(first)} to {first.Reference} in {metric}.",
-            { Verdict: Claim.Identical } => $"{name} vs {first.Reference} in {metric}: inconclusive.",
             _ => $"{name} vs {first.Reference} in {metric}: {Word(first)}.",
         };
     }

@@ -4,7 +4,8 @@
  * @typedef {{ value: number, low: number | null, high: number | null }} Bar
  * @typedef {{ label: string, value: string, interval: string, change: string, changeInterval: string, verdict: string,
  *   tone: number, bar: Bar | null }} BlockRow
- * @typedef {{ title: string, headings: string[], rows: BlockRow[], notes: string[] }} ResultBlock As in C#.
+ * @typedef {{ title: string, caption?: string, headings: string[], rows: BlockRow[], notes: string[] }} ResultBlock As
+ *   in C#. A scenario that an earlier release left in the report has no caption.
  */
 
 /** The cells of a row, in the order of the headings. */
@@ -31,7 +32,7 @@ const barCells = rows => {
 };
 
 /** @param {ResultBlock} block */
-const blockOf = ({ title, headings, rows, notes }) => {
+const blockOf = ({ title, caption = title, headings, rows, notes }) => {
   const fields = blockFields.filter(field => rows.some(row => row[field])), bars = barCells(rows);
   const head = element('tr', {}, element('td'), ...bars.slice(0, 1).map(() => element('td', { class: 'barred' })),
     ...fields.map(field => element('th', { scope: 'col', 'data-field': field }, headings[blockFields.indexOf(field)])));
@@ -39,7 +40,7 @@ const blockOf = ({ title, headings, rows, notes }) => {
     element('th', { scope: 'row' }, row.label), ...bars.slice(i, i + 1),
     ...fields.map(field => element('td', { 'data-field': field }, row[field]))));
   return element('div', { class: 'block' },
-    element('table', {}, element('caption', {}, title), element('thead', {}, head), element('tbody', {}, ...body)),
+    element('table', {}, element('caption', {}, caption), element('thead', {}, head), element('tbody', {}, ...body)),
     ...notes.map(text => element('p', { class: 'note' }, text)));
 };
 

@@ -14,18 +14,43 @@ internal static class ContrastText
 {
     public const string NotTested = "not tested", Unpaired = "unpaired";
 
-    /// <summary>A verdict in a cell, for instance <c>worse in 10/10</c>.</summary>
-    public static string Verdict(Contrast contrast) => Verdict(Shown(contrast), contrast.Difference?.Value,
-        contrast.MeanDifference ?? 0, contrast.Higher, contrast.Lower, contrast.Pairs);
+    public const string Likely = "likely", Small = "small", Ahead = "ahead", Behind = "behind";
 
-    /// <inheritdoc cref="Verdict(Contrast)"/>
-    public static string Verdict(Judged judged) => judged.IsUnpaired ? Unpaired
+    /// <summary>The one word for a comparison's verdict, in Results, charts, cards and sentences.</summary>
+    public static string Word(Contrast contrast)
+    {
+        Contrast change = AsWorded(contrast);
+        return change.Verdict switch
+        {
+            Claim.Better => "better",
+            Claim.Worse => "worse",
+            Claim.Differs when change.Difference?.Value * change.MeanDifference < 0 => "mixed",
+            Claim.Differs => change.MeanDifference > 0 ? "higher" : "lower",
+            Claim.Equivalent => "equivalent",
+            Claim.Identical => "identical",
+            Claim.Undecided => OpenWord(change),
+            Claim.Incomplete => "censored",
+            Claim.NotMeasured => "not measured",
+            _ => throw new ArgumentOutOfRangeException(nameof(contrast)),
+        };
+    }
+
+    /// <summary>The word with the pairs that agree with a significant verdict, as in <c>worse in 10/10</c>.</summary>
+    public static string Verdict(Contrast contrast)
+    {
+        if (!contrast.IsSignificant || contrast.Difference?.Value * contrast.MeanDifference < 0) return Word(contrast);
+        int agreeing = contrast.MeanDifference > 0 ? contrast.Higher : contrast.Lower;
+        return Invariant($"{Word(contrast)} in {agreeing}/{contrast.Pairs}");
+    }
+
+    /// <summary>The same for a set against the baseline.</summary>
+    public static string Verdict(JudgedMetric metric, Judged judged) => judged.IsUnpaired ? Unpaired
         : judged.IsUntested ? NotTested
-        : Verdict(Shown(judged.Claim, judged.AreTwins), judged.Difference?.Value, judged.Sample?.Mean ?? 0,
-            judged.Sample?.Above ?? 0, judged.Sample?.Below ?? 0, judged.Sample?.N ?? 0);
+        : Verdict(Contrast.WithBaseline(metric, judged));
 
     /// <summary>Red is for problems, and a worse value alone is none.</summary>
-    public static Tone ToneOf(Claim verdict) => verdict is Claim.Better ? Tone.Good : Tone.Plain;
+    public static Tone ToneOf(Contrast? contrast) =>
+        contrast is not null && AsWorded(contrast).Verdict is Claim.Better ? Tone.Good : Tone.Plain;
 
     public static string Called(Contrast contrast) => MetricCatalogue.Named(contrast.Metric).Called;
 
@@ -60,10 +85,6 @@ internal static class ContrastText
         return difference.Censoring is Bound.InPart || contrast.IsEndless ? "censored"
             : Say($"paired {amounts.Cell(difference, isSigned: true)}{(interval is null ? "" : Say($", {interval}"))}");
     }
-
-    /// <summary>A verdict without the count of pairs.</summary>
-    public static string Word(Contrast contrast) => Verdict(Shown(contrast), contrast.Difference?.Value,
-        contrast.MeanDifference ?? 0, count: "");
 
     /// <summary>
     /// Says how many paired runs contradict a verdict, with an upper confidence limit on their share. If none or all
@@ -121,29 +142,26 @@ internal static class ContrastText
             : step;
     }
 
-    private static Claim Shown(Contrast contrast) => Shown(contrast.Verdict, contrast.AreTwins);
+    /// <summary>A higher block rate is no gain unless the scenario asks for one.</summary>
+    private static Contrast AsWorded(Contrast change) =>
+        !change.IsPrimary && change.Metric == BlockRate.Rate.Name ? change.Undirected : change;
 
-    /// <summary>Sets with the same runs are identical, however few seeds the test has.</summary>
-    private static Claim Shown(Claim claim, bool areTwins) =>
-        areTwins && claim is Claim.Undecided ? Claim.Identical : claim;
-
-    private static string Verdict(Claim claim, double? typical, double mean, int higher, int lower, int pairs) =>
-        Verdict(claim, typical, mean, Invariant($" in {(mean > 0 ? higher : lower)}/{pairs}"));
-
-    private static string Verdict(Claim claim, double? typical, double mean, string count)
+    /// <summary>What the runs show of a comparison that has no verdict yet.</summary>
+    private static string OpenWord(Contrast change)
     {
-        return claim switch
-        {
-            Claim.Better => $"better{count}",
-            Claim.Worse => $"worse{count}",
-            Claim.Differs when typical * mean < 0 => "mixed",
-            Claim.Differs => $"{(mean > 0 ? "higher" : "lower")}{count}",
-            Claim.Equivalent => "equivalent",
-            Claim.Identical => "identical",
-            Claim.Undecided => "inconclusive",
-            Claim.Incomplete => "censored",
-            Claim.NotMeasured => "not measured",
-            _ => throw new ArgumentOutOfRangeException(nameof(claim)),
-        };
+        // Sets with the same runs are identical, however few seeds the test has.
+        if (change is { AreTwins: true } or { CannotDiffer: true, Higher: 0, Lower: 0 }) return "identical";
+        if (change.IsLikely) return $"{Likely} {LikelySide(change)}";
+        if (change.IsSmall) return Small;
+        if (change.IsAhead) return Ahead;
+        return change.IsBehind ? Behind : "inconclusive";
     }
+
+    private static string LikelySide(Contrast change) => change switch
+    {
+        { HidesHarm: false, MedianGain: > 0 } => "better",
+        { HidesHarm: false, MedianGain: < 0 } => "worse",
+        { Difference.Value: > 0 } => "higher",
+        _ => "lower",
+    };
 }

@@ -41,6 +41,6 @@ internal static class SymptomLabel
     private static bool IsIn(ScenarioResult result, ScopedSymptom symptom, string condition) =>
         (symptom.Scope.Condition ?? result.Conditions[0]) == condition;
 
-    private static string NounOf(SharedSymptom symptom) =>
+    public static string NounOf(SharedSymptom symptom) =>
         symptom.Kind is SymptomKind.EpochFallback ? "epoch fallback mode" : SymptomText.Noun(symptom);
 }

@@ -39,8 +39,8 @@ public static class StackedTable
             .. CountText.UndetectedNotes(shown), .. CompareTable.NotesOf(judged),
         ])
         {
-            Tones = [.. shown.SelectMany(metric =>
-                (Tone[])[Tone.Plain, Tone.Plain, .. metric.Others.Select(other => ContrastText.ToneOf(other.Claim))])],
+            Tones = [.. shown.SelectMany(metric => (Tone[])[Tone.Plain, Tone.Plain,
+                .. metric.Others.Select(other => ContrastText.ToneOf(Contrast.WithBaseline(metric, other)))])],
         };
     }
 
@@ -65,7 +65,7 @@ public static class StackedTable
             yield return
             [
                 NameOf(other.Figure), FigureText(other.Figure, of, seeds),
-                DifferenceText(other, of, seeds), VerdictText(other),
+                DifferenceText(other, of, seeds), VerdictText(metric, other),
             ];
         }
     }
@@ -96,8 +96,8 @@ public static class StackedTable
     private static string RunsText(Estimate estimate, int seeds) =>
         estimate.N == seeds ? "" : FormattableString.Invariant($" (n={estimate.N})");
 
-    internal static string VerdictText(Judged judged) =>
-        judged is { Claim: Claim.Undecided, SeedsNeeded: { } all, Sample.N: var now }
-            ? FormattableString.Invariant($"inconclusive +{Math.Max(1, all - now)}")
-            : ContrastText.Verdict(judged);
+    internal static string VerdictText(JudgedMetric metric, Judged judged) => ContrastText.Verdict(metric, judged)
+        + (Contrast.WithBaseline(metric, judged) is { SeedsToDecide: { } all, Pairs: var now }
+            ? FormattableString.Invariant($" +{all - now}")
+            : "");
 }

@@ -20,11 +20,14 @@ public static class AuditTable
             ]),
             Row("false differences", audit.FalseDifferences, audit.Studies),
             Row("false equivalences", audit.FalseEquivalences, audit.Studies),
+            Row("false directions", audit.FalseDirections, audit.Studies),
         ],
         [
             "the reference is the full sample",
             "false verdicts: the share of studies with any, evaluated after each seed from the 3rd to the "
                 + FormattableString.Invariant($"{audit.MostSeeds}th, in any metric and set"),
+            "a direction counts as false unless the full sample confirms it, so its rate is an upper bound, and does "
+                + "not fail the audit",
         ]);
 
     /// <summary>The coverage and error rates that miss their nominal level by more than sampling error.</summary>

@@ -12,7 +12,7 @@ internal static class KeyLegend
         (CompressionText.Mark, $"{CompressionText.Mark} Time compression may bias this."),
         ("until halt", "until halt: the value covers only the time before the chain halted."),
         ("never:", "never: the percentile falls on a refused or lost transaction. The share is of that period."),
-        ("inconclusive", "inconclusive: needs more seeds; the test is stricter than the CI."),
+        ("inconclusive", "inconclusive: the runs show neither a difference nor equivalence."),
         ("unknown", "unknown: halts hide too much of the value."),
         ("cases lost", "cases lost: the conditions and variants in which it is beaten, breaks a limit or halts."),
         ("(n=", "n: the runs that measured the value."),
@@ -23,8 +23,10 @@ internal static class KeyLegend
     /// <summary>The words that only the cells of blocks have.</summary>
     private static readonly (string Word, string Meaning)[] InBlocks =
     [
-        (PairedChange.Likely, "the CI is beyond the equivalence margin; a verdict needs more seeds."),
-        (PairedChange.Small, "the CI is within the equivalence margin; a verdict needs more seeds."),
+        (ContrastText.Ahead, "a significant gain in most runs, which may be smaller than the margin."),
+        (ContrastText.Behind, "a significant loss in most runs, which may be smaller than the margin."),
+        (ContrastText.Likely, "the CI is beyond the margin; a verdict needs more seeds."),
+        (ContrastText.Small, "the CI is within the margin; a verdict needs more seeds."),
         ("censored", "halts, losses or the end of the runs hid the difference."),
         ("mixed", "typical runs differ one way, and the mean the other."),
         (BlockRows.NeverSettles, "at least half of the runs never settle."),

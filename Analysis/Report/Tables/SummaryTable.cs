@@ -282,14 +282,17 @@ public static class CompareTable
                 : "censored: runs ended first";
         }
 
-        if (judged is { IsOfMost: true, IsMeanUnknown: true }) return $"{ContrastText.Verdict(judged)}; mean censored";
-        if (judged.Claim is not Claim.Undecided || judged.CannotDiffer) return ContrastText.Verdict(judged);
-        if (judged.Sample is not { HasError: true } sample) return "inconclusive: one seed has no CI";
+        string word = ContrastText.Verdict(metric, judged);
+        if (judged is { IsOfMost: true, IsMeanUnknown: true }) return $"{word}; mean censored";
+        if (judged.Claim is not Claim.Undecided || judged.CannotDiffer) return word;
+        if (judged.Sample is not { HasError: true } sample) return $"{word}: one seed has no CI";
         if (judged is { SeedsNeeded: null, IsOfWindow: false } && sample.Bound is not Bound.None)
-            return "inconclusive; mean censored";
-        if (judged.SeedsNeeded is not { } all) return "inconclusive: too noisy for its margin";
-        string open = "inconclusive" + (Math.Abs(sample.Mean) < metric.Margin ? ", within the margin so far" : "");
-        return FormattableString.Invariant($"{open}: needs about {Math.Max(all, sample.N + 1)} seeds");
+            return $"{word}; mean censored";
+        var change = Result.Contrast.WithBaseline(metric, judged);
+        if (change.IsAboutMargin) return $"{word}: about as large as the margin";
+        if (change.SeedsToDecide is not { } all) return $"{word}: too noisy for its margin";
+        if (Math.Abs(sample.Mean) < metric.Margin && !change.IsSmall) word += ", within the margin so far";
+        return FormattableString.Invariant($"{word}: needs about {all} seeds");
     }
 
     /// <summary>A verdict's name in files, prefixed with "mostly" if it is not about means.</summary>
@@ -358,6 +361,8 @@ public static class CompareTable
             + "identical: all pairs agree; " + Missed.Text(judged.Study.Seeds),
         "inconclusive: neither a difference nor equivalence is shown; the further seeds (+N) give 80% power if the "
             + "estimates hold",
+        "likely, small: the same, but the CI is beyond the margin, or within it; ahead, behind: the same, but the "
+            + "direction is significant",
         "≥, ≤: censored, as runs ended first; the verdict 'censored' depends on the unobserved part",
         .. SummaryTable.MagnitudeNotes(judged.Study),
     ];

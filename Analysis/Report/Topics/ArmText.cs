@@ -243,8 +243,7 @@ internal sealed class ArmText(ScenarioResult result)
         _ when !NeedsSeeds(readout) => "More seeds narrow the intervals.",
         { FewestSeeds: var fewest } when result.Seeds < fewest => Invariant($"Use at least {fewest} seeds."),
         _ when Unconfirmed().FirstOrDefault() is { } why => why,
-        _ when result.Verdicts.Min(one => one.SeedsNeeded) is { } needed => Invariant(
-            $"About {needed} seeds should show a difference; 'flowsim compare --until-decided N' adds them."),
+        { Forecast.Telling.SeedsToDecide: { } needed } => Invariant($"About {needed} seeds should decide."),
         _ => "Rare differences need more seeds to show.",
     };
 

@@ -53,6 +53,10 @@ internal sealed class CurveVerdicts(ScenarioResult result, CurveProblems problem
             DecisionOutcome.Unranked when decision.FalseGains is [var gain, ..] =>
                 $"no set wins, as {Named([gain.Set])} has a lower latency on a slower network",
             DecisionOutcome.Unranked => "the sets differ, but the metric has no preferred direction",
+            _ when ReadoutLeads.StartsFromBaseline(result, decision) && decision.Standing.Candidate is { } candidate
+                && level.Result.MayBeBest(candidate) && InconclusiveText.Obstacle(level.Result, decision) is null =>
+                $"{Named([candidate])} {(decision.Standing.Improvers is [] ? "is ahead of" : "beats")} "
+                    + $"{Named([decision.Standing.Baseline])}, but the runs do not show which set is best",
             _ => "the runs do not show which set is best"
                 + (decision.At(SetPlace.Beaten) is [_, ..] beaten ? $", but it is not {Named(beaten, "or")}" : ""),
         };

@@ -4,7 +4,7 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>States a decision in one sentence. It gives the result, and no order.</summary>
+/// <summary>States a decision. It gives the result, and no order.</summary>
 internal sealed class DecisionLine(ScenarioResult result, Decision decision, ReadoutNames names)
 {
     public const string InFlowGo = "In today's flow-go, ";
@@ -19,17 +19,33 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
 
     private string Scope => IsInFlowGo ? InFlowGo : "";
 
+    /// <summary>Whether it says if any set beats the baseline. A study of divergence asks how safe each set is instead,
+    /// and a baseline that is ruled out leaves nothing to say unless some set can replace it.</summary>
+    private bool IsAboutBaseline => ReadoutLeads.StartsFromBaseline(result, decision)
+        && (decision.Standing.Candidate is not null
+            || decision.PlaceOf(decision.Standing.Baseline).Place < SetPlace.BreaksLimit);
+
+    /// <summary>The words without which a verdict on some comparisons would say too much; empty for none.</summary>
+    public static string Proviso(ScenarioResult result, IReadOnlyList<Contrast> aims)
+    {
+        Contrast[] gains = [.. aims.Where(one => one.IsGain)];
+        if (gains is [] && aims.Any(one => one.Prevails)) return " if halted runs count at their worst";
+        bool hidesRareRuns = OutageText.AreRare(result) || gains.Any(gain => gain.IsMeanUnknown);
+        return hidesRareRuns && gains.Any(gain => gain.IsOfMostRuns) ? " in typical runs" : "";
+    }
+
     public string Text()
     {
         if (decision.Outcome is DecisionOutcome.NoneEligible) return Sentence("no set qualifies");
         if (InconclusiveText.Obstacle(result, decision) is { } obstacle) return NoVerdict(obstacle);
+        if (IsAboutBaseline) return AboutBaseline();
         if (decision.Outcome is DecisionOutcome.Winner) return Winners();
         if (leaders is [var only] && decision.At(SetPlace.Unbeaten).Except(leaders).ToArray() is [_, ..] others)
             return $"{Scope}{names.Set(only)} diverges in significantly fewer runs than {names.Sets(others)}.";
         return decision.Outcome switch
         {
             DecisionOutcome.TradeOff => Sentence($"it is a trade-off between {InRankOrder()}"),
-            DecisionOutcome.Equivalent => $"{Scope}{names.Sets(leaders)} are equivalent{ButLosses()}.",
+            DecisionOutcome.Equivalent => Equivalents(),
             DecisionOutcome.Unranked when Slower() is { } slower => Sentence($"no set wins: {slower}"),
             DecisionOutcome.Unranked => Sentence("the sets differ, but no direction is better"),
             _ => NoVerdict(Reason()),
@@ -42,6 +58,31 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
     private string NoVerdict(string reason) => IsInFlowGo ? Sentence(reason) : $"No verdict: {reason}.";
 
     private string InRankOrder() => OverrideText.Named(leaders, names.Set);
+
+    private string AboutBaseline()
+    {
+        BaselineLine line = new(result, decision, names);
+        if (decision.Standing.Candidate is { } candidate)
+        {
+            string claim = Scope + line.About(candidate);
+            // The claim has already said what keeps the candidate from beating the baseline.
+            bool isOfRivals = decision.Outcome is not DecisionOutcome.Winner
+                && decision.Leader != decision.Standing.Baseline && decision.Reference != decision.Standing.Baseline;
+            return isOfRivals && Hindrance() is { } hindrance ? $"{claim} {hindrance}." : claim;
+        }
+
+        string opening = Sentence($"no set is shown to beat {names.Set(decision.Standing.Baseline)}");
+        return $"{opening} {line.Tendency() ?? $"{Reason()}."}";
+    }
+
+    private string Equivalents()
+    {
+        bool areAllInRange = result.Sweep is { Range.Count: > 2 } sweep && leaders.ToHashSet().SetEquals(sweep.Range);
+        if (!areAllInRange) return $"{Scope}{names.Sets(leaders)} are equivalent{ButLosses()}.";
+        // The costs at the threshold precede this, so it must say in what they are equivalent.
+        string metrics = Joined(result.PrimaryMetrics.Select(names.Metric), "and");
+        return $"The values that qualify are equivalent in {metrics}{ButLosses()}.";
+    }
 
     private string Winners()
     {
@@ -73,24 +114,14 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
         if (decision.Ranking.Count == 1) return Sentence($"only {name} remains");
         if (decision.Ranking.Count(one => one.IsEligible) == 1) return Sentence($"only {name} {Qualifies()}");
         if (Diverges(set)) return $"{Scope}{name} leads{AmongEligible()}{Proviso()}, although its nodes diverge.";
-        if (result.LosesMore(set)) return $"{Scope}{name} leads, but loses more transactions than another set.";
-        if (!result.MayBeBest(set)) return $"{Scope}{name} leads, but has a problem that another set avoids.";
-        if (SkipsActions(set)) return $"{Scope}{name} leads, but did not complete its plan in every run.";
+        if (LeaderFlaws.Find(result, names, set) is { } flaw) return $"{Scope}{name} leads, but {flaw}.";
         if (InconclusiveText.IsLeaderCensored(result, decision))
-        {
-            return result.PrimaryMetrics.Any(metric => result.Find(metric, set)?.Estimate?.Never is not null)
-                ? $"{Scope}{name} leads, but loses too many transactions for a full comparison."
-                : $"{Scope}{name} leads, but its runs ended too early for a full comparison.";
-        }
-
+            return $"{Scope}{name} leads, but {LeaderFlaws.Censoring(result, set)}.";
         return $"{Scope}{name} is best{AmongEligible()}{Proviso()}.";
     }
 
     private bool Diverges(string set) => ReadoutLeads.CountsRuns(result)
         && result.Divergence!.Arms.Any(arm => arm.Set == set && arm.RunsWithDivergence.Events > 0);
-
-    private bool SkipsActions(string set) =>
-        result.Divergence?.Arms.Any(arm => arm.Set == set && arm.RunsWithSkippedAction.Count > 0) is true;
 
     private string Qualifies()
     {
@@ -105,31 +136,39 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
         return beatsTheRest ? "" : " among the sets that qualify";
     }
 
-    /// <summary>The words without which a verdict would say too much; empty for none.</summary>
-    private string Proviso()
-    {
-        if (decision.Gains is [] && decision.Open.Any(one => one.Prevails))
-            return " if halted runs count at their worst";
-        bool hidesRareRuns = OutageText.AreRare(result) || decision.Gains.Any(gain => gain.IsMeanUnknown);
-        return hidesRareRuns && decision.Gains.Any(gain => gain.IsOfMostRuns) ? " in typical runs" : "";
-    }
+    private string Proviso() => Proviso(result, [.. decision.Gains, .. decision.Open]);
 
     /// <summary>Why the two most telling sets are not separated.</summary>
     private string Reason()
     {
-        if (RejoinText.LeavesNoPair(result, leaders)) return $"{Rivals()} cannot be compared";
-        if (decision is { Open: [], Gains: [] }) return "no deciding metric can compare the sets";
-        if (decision.Open.FirstOrDefault(IsCensored) is { } censored)
-            return $"the runs cannot separate {Rivals()}, because {InconclusiveText.WhyIncomplete(result, censored)}";
-        if (decision.Open.FirstOrDefault(IsAheadByStalls) is { } stalling)
-            return $"{Ahead(stalling, "ahead of")}, but stalls for longer";
-        if (decision.Gains is [var gain, ..]) return $"{Ahead(gain, "ahead of")}, but {Doubt()}";
-        if (decision.Open.All(one => one.CannotDiffer)) return $"{Pair()} cannot differ in the deciding metrics";
-        if (Likely() is { } likely) return $"{Ahead(likely, "likely better than")}, but that needs more seeds";
+        if (Hindrance() is { } hindrance) return hindrance;
+        if (Likely() is { } likely) return $"{Ahead(likely, "is likely better than")}, but that needs more seeds";
         if (Slower() is { } slower) return slower;
         if (decision.Open.All(one => one.IsSmall)) return $"{Pair()} so far differ by less than the equivalence margin";
         return $"{Count(result.Seeds, "seed")} cannot separate {Rivals()}";
     }
+
+    /// <summary>A reason other than noise or a small difference; null for none.</summary>
+    private string? Hindrance()
+    {
+        if (RejoinText.LeavesNoPair(result, leaders))
+            return $"{(AreAllRivals ? Begun(Rivals()) : Rivals())} cannot be compared";
+        if (decision is { Open: [], Gains: [] }) return Begun("no deciding metric") + " can compare the sets";
+        if (decision.Open.FirstOrDefault(IsCensored) is { } censored)
+        {
+            return $"{Begun("the runs")} cannot separate {Rivals()}, because "
+                + InconclusiveText.WhyIncomplete(result, censored);
+        }
+
+        if (decision.Open.FirstOrDefault(IsAheadByStalls) is { } stalling)
+            return $"{Ahead(stalling, "looks better than")}, but stalls for longer";
+        if (decision.Gains is [var gain, ..]) return $"{Ahead(gain, "is ahead of")}, but {Doubt()}";
+        return decision.Open.All(one => one.CannotDiffer) ? $"{Pair()} cannot differ in the deciding metrics" : null;
+    }
+
+    /// <summary>The first words of a reason, which is a sentence of its own after a line about the baseline.
+    /// </summary>
+    private string Begun(string words) => IsAboutBaseline ? MetricFormatter.Capitalized(words) : words;
 
     private string? Slower() => decision.FalseGains is [var gain, ..]
         ? $"{names.Set(gain.Set)} has a lower latency than {names.Set(gain.Reference)}, but is the slower network"
@@ -138,8 +177,7 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
     private static bool IsAheadByStalls(Contrast one) =>
         one.MedianGain != 0 && (one.IsSignificant || one is { IsLikely: true, HidesHarm: true });
 
-    private static bool IsCensored(Contrast one) => one.Verdict is Claim.Incomplete
-        || one is { IsOpenAndCensored: true, Compared.Set.Censoring: not Bound.None };
+    private static bool IsCensored(Contrast one) => one.Verdict is Claim.Incomplete || one.HidesOwnValue;
 
     /// <summary>What keeps a set with a significant gain from winning.</summary>
     private string Doubt()
@@ -161,10 +199,12 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
     private string Ahead(Contrast pair, string relation)
     {
         if (pair.MedianGain < 0) pair = pair.Reversed;
-        return $"{names.Set(pair.Set)} is {relation} {names.Set(pair.Reference)}";
+        return $"{names.Set(pair.Set)} {relation} {names.Set(pair.Reference)}";
     }
 
     private string Pair() => names.Sets([decision.Leader!, decision.Reference!]);
 
-    private string Rivals() => leaders.Length == result.Sets.Count ? "the sets" : names.Sets(leaders);
+    private bool AreAllRivals => leaders.Length == result.Sets.Count;
+
+    private string Rivals() => AreAllRivals ? "the sets" : names.Sets(leaders);
 }

@@ -30,16 +30,22 @@ internal static class DecisionText
         if (decision is null && asked is null) return claims with { Conclusion = Undecided(result) };
         if (decision is null) return claims with { Conclusion = asked, Details = [Undecided(result)] };
 
+        ThresholdText? swept = result.Sweep is { } sweep ? new(result, sweep, decision) : null;
+        Prose? threshold = swept?.Opening();
         // If only one set meets the limits, the decision says that.
-        bool hasChoice = decision.Ranking.Count(set => set.IsEligible) > 1;
-        asked ??= result.HasDefaultMetric && hasChoice ? LimitText.Answer(marked, marked.Decision!) : null;
+        bool asksForLimits = result.HasDefaultMetric && decision.Ranking.Count(set => set.IsEligible) > 1;
+        bool favoursEligible = asked is not null || asksForLimits;
+        if (asksForLimits && threshold is null) asked ??= LimitText.Answer(marked, marked.Decision!);
         Readout readout = new(result, decision);
         claims = asked is null ? readout.AddedTo(claims)
             : claims with { Conclusion = asked, Details = [readout.Text(hasLimits: !result.HasDefaultMetric)] };
         return claims with
         {
-            Favoured = asked is null ? Favoured(result, decision)
-                : [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)],
+            Opening = threshold,
+            Details = [swept?.RangeEnd()],
+            Favoured = favoursEligible ? [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)]
+                : Favoured(result, decision),
+            Praised = [.. claims.Praised, .. result.Sweep?.Thresholds ?? [], .. Commended(result, decision)],
             Provisos = [DefaultMetric(result), ("seeds", InconclusiveText.Advice(result, decision))],
             Minor = LimitText.Exclusions(result, decision.Ranking),
         };
@@ -81,6 +87,10 @@ internal static class DecisionText
         .. decision.Ranking.Where(set => set.IsEligible && decision.Beats(set.Set, result.Sets[0]))
             .GroupBy(set => set.Place, set => set.Set).Take(1).SelectMany(sets => sets),
     ];
+
+    /// <summary>The leaders that the Answer says beat the baseline, or are ahead of it.</summary>
+    private static IEnumerable<string> Commended(ScenarioResult result, Decision decision) =>
+        ReadoutLeads.Named(result, decision).Intersect([.. decision.Standing.Improvers, .. decision.Standing.Ahead]);
 
     private static bool IsAbout(Decision decision, string set) => decision.Leader == set || decision.Reference == set;
 

@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Result;
-using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.Prose;
 
 namespace FlowSim.Analysis.Report;
@@ -38,8 +37,7 @@ internal static class DrawbackText
         return Say($"{start}{names.Subject} {ContrastText.Values(contrast)} with {contrast.Reference}{where} (")
             + ContrastText.Gap(contrast)
             + (drawback.Kind is not DrawbackKind.NotSignificant ? ")."
-                : contrast.Verdict is Claim.Incomplete ? "; censored)."
-                : InconclusiveText.Hint(contrast) is { } hint ? $"; inconclusive: {hint})."
-                : "; inconclusive after adjustment).");
+                : InconclusiveText.Hint(contrast) is { } hint ? $"; {ContrastText.Word(contrast)}: {hint})."
+                : $"; {ContrastText.Word(contrast)}).");
     }
 }

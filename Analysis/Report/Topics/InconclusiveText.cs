@@ -10,6 +10,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Explains why a decision or contrast has no verdict, and how to get one.</summary>
 internal static class InconclusiveText
 {
+    public const string AboutMargin = "the change is about as large as the margin";
+
     /// <summary>What prevents a verdict, other than small or noisy differences, as a clause; null for nothing.
     /// </summary>
     public static string? Obstacle(ScenarioResult result, Decision decision)
@@ -25,35 +27,28 @@ internal static class InconclusiveText
         return decision.Leader is null ? $"no set is shown to meet the limits; {LimitText.Advice(result)}" : null;
     }
 
-    /// <summary>How many seeds an open decision needs, and why; null if more would not help.</summary>
+    /// <summary>How many seeds an open decision needs, and why; null if they do not bear on it.</summary>
     public static string? Advice(ScenarioResult result, Decision decision)
     {
-        if (decision.Outcome is not DecisionOutcome.Inconclusive || Obstacle(result, decision) is not null) return null;
-        Contrast[] open = [.. decision.Open.Where(one => one is { Verdict: Claim.Undecided, IsDueToSlowness: false })];
-        if (open is not [var largest, ..]) return null;
+        if (decision.Forecast.Telling is not { } told || Obstacle(result, decision) is not null) return null;
         if (result.Seeds < decision.FewestSeeds)
         {
             return Invariant($"A difference needs at least {decision.FewestSeeds} seeds, and equivalence ")
                 + Invariant($"{SequentialTest.FewestForMean}.");
         }
 
-        Contrast told = open.FirstOrDefault(one => one.IsOpenOffZero, largest);
         string gap = told is { Margin: > 0, Size: <= 1 } ? "so far differ by less than" : "are not shown to differ by";
-        return $"{told.Set} and {told.Reference} {gap} the {MarginOf(told)} margin in "
-            + result.Labelled(told.Metric).Called
-            + $"{MetricFormatter.Under(told, result)}; {Seeds(told.SeedsNeeded, told.Pairs)}.";
+        string sets = new ReadoutNames(result, isMarked: false).Sets([told.Set, told.Reference]);
+        return $"{sets} {gap} the {MarginOf(told)} margin in {result.Labelled(told.Metric).Called}"
+            + $"{MetricFormatter.Under(told, result)}; {Seeds(told)}.";
     }
 
     /// <summary>
     /// Advice such as <c>margin 0.10 s; about 68 seeds should decide</c>. Null unless the contrast is inconclusive
     /// although its interval excludes 0.
     /// </summary>
-    public static string? Hint(Contrast? contrast) => contrast is { IsOpenOffZero: true }
-        ? Hint(contrast.Metric, contrast.Margin, contrast.SeedsNeeded, contrast.Pairs)
-        : null;
-
-    public static string Hint(string metric, double? margin, int? needed, int pairs) =>
-        $"margin {MarginOf(metric, margin)}; {Seeds(needed, pairs)}";
+    public static string? Hint(Contrast? contrast) =>
+        contrast is { IsOpenOffZero: true } ? $"margin {MarginOf(contrast)}; {Seeds(contrast)}" : null;
 
     /// <summary>A sentence on what more seeds can do for a contrast that is not significant.</summary>
     public static string Advice(Contrast contrast) => contrast switch
@@ -62,15 +57,14 @@ internal static class InconclusiveText
         { IsEqual: true } => $"That is within the {MarginOf(contrast)} equivalence margin.",
         { Verdict: Claim.Incomplete } => "More seeds cannot decide, as too many values are censored or missing.",
         { SeedsNeeded: null, Difference.Value: 0 } => "More seeds narrow the interval.",
-        _ => $"{MetricFormatter.Capitalized(Seeds(contrast.SeedsNeeded, contrast.Pairs))}.",
+        _ => $"{MetricFormatter.Capitalized(Seeds(contrast))}.",
     };
 
     /// <summary>Whether the winner's runs ended too early to compare it with an eligible rival in a primary metric.
     /// </summary>
     public static bool IsLeaderCensored(ScenarioResult result, Decision decision) =>
         result.Divergence is null && decision.Winners is [var leader, ..]
-        && result.Verdicts.Any(one => one.Set == leader
-            && one is { IsOpenAndCensored: true, Compared.Set.Censoring: not Bound.None }
+        && result.Verdicts.Any(one => one.Set == leader && one.HidesOwnValue
             && result.PrimaryMetrics.Contains(one.Metric)
             && decision.Ranking.Any(rival => rival.IsEligible && rival.Set == one.Reference));
 
@@ -119,12 +113,12 @@ internal static class InconclusiveText
             .SelectMany(set => KeyMetricText.RunsOf(result, set, contrast.Condition))
             .Any(run => EndlessQuantiles.InRun(run, contrast.Metric) is not null);
 
-    public static string MarginOf(Contrast contrast) => MarginOf(contrast.Metric, contrast.Margin);
+    public static string MarginOf(Contrast contrast) =>
+        new MetricFormatter(contrast.Metric, [], contrast.Margin).Step(contrast.Margin ?? 0).Text;
 
-    private static string MarginOf(string metric, double? margin) =>
-        new MetricFormatter(metric, [], margin).Step(margin ?? 0).Text;
-
-    private static string Seeds(int? needed, int now) => needed is { } all
-        ? Invariant($"about {Math.Max(all, now + 1)} seeds should decide")
-        : Invariant($"{SeedsNeeded.Most} seeds may not decide");
+    private static string Seeds(Contrast contrast)
+    {
+        if (contrast.SeedsToDecide is { } seeds) return Invariant($"about {seeds} seeds should decide");
+        return contrast.IsAboutMargin ? AboutMargin : Invariant($"{SeedsNeeded.Most} seeds may not decide");
+    }
 }

@@ -11,7 +11,7 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
 
     private readonly ResultCells cells = new(result);
     private readonly MetricLead[] leads = [.. ReadoutLeads.Of(result, decision)];
-    private readonly string[] leaders = ReadoutLeads.Leaders(result, decision);
+    private readonly string[] leaders = ReadoutLeads.Named(result, decision);
 
     /// <summary>The codes of the problems whose counts open the Answer.</summary>
     public IReadOnlyList<string> Counted { get; init; } = [];
@@ -46,15 +46,16 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     {
         Prose values = Values(result, gain, names);
         if (gain.IsMixed) return values + " (but rare runs reverse this on average)";
+        if (!gain.Prevails) return values + $" ({ContrastText.Word(gain)})";
         bool areReversed = (gain.Compared.Set?.Value - gain.Compared.Reference?.Value) * gain.MeanDifference < 0;
         return areReversed && gain.IsGain && !gain.IsEndless ? values + " (but better when paired by seed)" : values;
     }
 
-    /// <summary>The first leader's gain in each metric. It is over the baseline if there is one anywhere, as a weak
-    /// rival would flatter the leader.</summary>
-    private IEnumerable<Contrast> InEachMetric() => leads.SelectMany(GainsIn).Where(IsUntold)
+    /// <summary>The first leader's gain in each metric. It is over the baseline if there is one anywhere.</summary>
+    private IEnumerable<Contrast> InEachMetric() => leads.SelectMany(GainsIn).Where(IsUntold).Where(IsOverRealRival)
         .GroupBy(gain => PeriodMetrics.Plain(gain.Metric))
-        .Select(same => same.MinBy(gain => (Array.IndexOf(leaders, gain.Set), !IsOverBaseline(gain)))!);
+        .Select(same => same.MinBy(gain =>
+            (Array.IndexOf(leaders, gain.Set), !gain.Prevails, !IsOverBaseline(gain)))!);
 
     /// <summary>Where each side of a trade-off beats another. Every side gets a line before any gets a second.
     /// </summary>
@@ -85,8 +86,21 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
             .Where(one => leaders.Contains(one.Set) && rivals.Contains(one.Reference))
             .Where(one => !decision.FalseGains.Any(slower => (slower.Set, slower.Metric) == (one.Set, one.Metric))
                 || decision.Outcome is DecisionOutcome.TradeOff)
-            .Where(one => one.Prevails && !(one.IsMixed && one.MedianGain < 0));
+            .Where(one => (one.Prevails && !(one.IsMixed && one.MedianGain < 0)) || IsCandidateAhead(one));
     }
+
+    /// <summary>The set that opens the Answer has the values of each significant gain, whatever its size.</summary>
+    private bool IsCandidateAhead(Contrast gain) => gain.IsAhead && ReadoutLeads.StartsFromBaseline(result, decision)
+        && (gain.Set, gain.Reference) == (decision.Standing.Candidate, decision.Standing.Baseline);
+
+    /// <summary>A gain over a set that nobody would choose flatters the leader. A study of divergence compares all
+    /// its sets.</summary>
+    private bool IsOverRealRival(Contrast gain) => Compared.Contains(gain.Reference) || ReadoutLeads.CountsRuns(result);
+
+    /// <summary>The baseline and the leaders, or the runner-up if these are one set.</summary>
+    private string[] Compared => field ??= leaders.All(set => set == decision.Standing.Baseline)
+        ? [.. leaders.Append(decision.Reference).OfType<string>()]
+        : [.. leaders, decision.Standing.Baseline];
 
     private bool IsOverBaseline(Contrast gain) => gain.Reference == result.Sets[0];
 
@@ -105,7 +119,7 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     {
         if (Quoted is not [] || decision.Outcome is DecisionOutcome.Equivalent) return [];
         // Beside a gain that the counts of divergence tell, a tie gets no line.
-        bool hasGain = leads.SelectMany(GainsIn).Any();
+        bool hasGain = leads.SelectMany(GainsIn).Any(IsOverRealRival);
         return leads.Where(lead => !IsCounted(lead.Metric) && !(hasGain && IsTied(lead)) && !IsLoss(lead))
             .GroupBy(lead => PeriodMetrics.Plain(lead.Metric))
             .Select(same => same.MaxBy(lead => lead.All.Max(one => one.Size))!).Take(MostLines);
@@ -123,6 +137,7 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     private Prose? Range(MetricLead lead, ReadoutNames names)
     {
         var values = (from set in result.Sets.Intersect(decision.Ranking.Select(one => one.Set))
+                      where !ReadoutLeads.StartsFromBaseline(result, decision) || Compared.Contains(set)
                       let cell = cells.Of(lead.Metric, set, lead.Condition)
                       where cell is not null
                       orderby cell.Figure?.Never?.Share,

@@ -40,7 +40,7 @@ internal static class LossClaims
     private static bool Leads(ScenarioResult result, string set) => result.Decision switch
     {
         null => false,
-        { Outcome: DecisionOutcome.Inconclusive } open => open.Leader == set,
+        { Outcome: DecisionOutcome.Inconclusive } open => open.Leader == set || open.Standing.Candidate == set,
         var decision => ReadoutLeads.Leaders(result, decision).Contains(set),
     };
 

@@ -48,11 +48,17 @@ internal sealed class Readout(ScenarioResult result, Decision decision)
     public Prose Text(bool hasLimits = true) => Prose.Join("\n", AddedTo(new Claims(Topic.Study)).All
         .Where(claim => hasLimits || claim.Rank is not ClaimRank.Detail).Select(claim => claim.Content));
 
-    /// <summary>Whether the winners are just the sets in which no node diverged.</summary>
+    /// <summary>Whether the leaders are just the sets in which no node diverged.</summary>
     private bool FollowsFrom(DivergenceCounts? counts)
     {
-        if (counts is null || decision.Outcome is not DecisionOutcome.Winner) return false;
+        if (counts is null) return false;
         string[] leaders = ReadoutLeads.Leaders(result, decision);
-        return leaders.ToHashSet().SetEquals(counts.Spared) && leaders.All(result.MayBeBest);
+        // The counts also say all if the baseline is among several spared sets, and only sets that diverged are beaten.
+        bool isSettled = decision.Outcome is DecisionOutcome.Winner
+            || (decision is { Outcome: DecisionOutcome.Inconclusive or DecisionOutcome.Equivalent, Gains: [] }
+                && InconclusiveText.Obstacle(result, decision) is null && leaders.All(BeatsEligibleSet));
+        return isSettled && leaders.ToHashSet().SetEquals(counts.Spared) && leaders.All(result.MayBeBest);
+
+        bool BeatsEligibleSet(string set) => decision.At(SetPlace.Beaten).Any(other => decision.Beats(set, other));
     }
 }

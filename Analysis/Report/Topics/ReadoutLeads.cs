@@ -11,6 +11,17 @@ internal static class ReadoutLeads
     public static bool CountsRuns(ScenarioResult result) => result.Subject is AnswerSubject.Risk
         && (result.RankingMetrics is [] || result.RankingMetrics.Any(IsOfDivergence));
 
+    /// <summary>Whether the answer begins with how the leaders stand against the baseline, as none wins alone.
+    /// </summary>
+    public static bool StartsFromBaseline(ScenarioResult result, Decision decision) => !CountsRuns(result)
+        && decision is { Outcome: DecisionOutcome.Inconclusive, Leader: not null } or { Winners.Count: > 1 };
+
+    /// <summary>The leaders, beginning with the set that the answer opens with.</summary>
+    public static string[] Named(ScenarioResult result, Decision decision) =>
+        StartsFromBaseline(result, decision) && decision.Standing.Candidate is { } candidate
+            ? [.. Leaders(result, decision).Prepend(candidate).Distinct()]
+            : Leaders(result, decision);
+
     public static bool IsOfDivergence(string metric) =>
         ExposureText.CountsDivergence(metric) || Tally.Of(metric) is { Code: null };
 

@@ -178,13 +178,14 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         SetPlace.MissingRuns => "lacks runs; repeat the command.",
         _ when gain is { IsGain: true } => "is better in one metric but may be worse in another; add seeds.",
         _ when gain is { Verdict: Claim.Incomplete } && InconclusiveText.NeverSettles(result, gain) =>
-            $"is ahead, but {BoundText.NeverSettles}; name another metric under 'decides'.",
+            $"looks better, but {BoundText.NeverSettles}; name another metric under 'decides'.",
         _ when gain is { Verdict: Claim.Incomplete } && HeldRolloutText.Obstacle(result, gain) is { } held =>
-            $"is ahead, but {held}.",
-        _ when gain is { Verdict: Claim.Incomplete } => "is ahead, but runs ended too early; lengthen 'duration'.",
+            $"looks better, but {held}.",
+        _ when gain is { Verdict: Claim.Incomplete } => "looks better, but runs ended too early; lengthen 'duration'.",
         _ when gain is { IsDueToSlowness: true } => "changes the latency only by changing the network's speed.",
-        _ when gain is { Verdict: Claim.Differs } => "is ahead, but stalls for longer.",
-        _ => "is ahead of today's values, but not significantly; add seeds.",
+        _ when gain is { Verdict: Claim.Differs } => "looks better, but stalls for longer.",
+        _ when gain is { IsAhead: true } => "is ahead of today's values, but the gain may be negligible.",
+        _ => "looks better than today's values, but not significantly; add seeds.",
     };
 
     /// <summary>
@@ -209,7 +210,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             Say($" Drawback: epochs end {ValueOf(worse, worse.Set)} {(error < 0 ? "early" : "late")}")
                 + $"{MetricFormatter.Under(worse.Condition, result)}.",
         { Contrast: var worse } =>
-            Say($" Drawback: it {Effect(worse, hasAmount: false)}{MetricFormatter.Under(worse.Condition, result)}."),
+            Say($" Drawback: it {Effect(worse, hasAmount: false)}{MetricFormatter.Under(worse.Condition, result)}, ")
+                + Say($"from {ValueOf(worse, worse.Reference)} to {ValueOf(worse, worse.Set)}."),
         null => "",
     };
 
@@ -257,7 +259,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         yield return $"This is {choice.Set}" + (Gain(choice) is not { Difference: not null } gain ? "."
             : Say($": {Called(gain)} {ContrastText.Values(gain)}{MetricFormatter.Under(gain.Condition, result)} ("
                 + $"{Gap(gain)}")
-                + (InconclusiveText.Hint(gain) is { } hint ? $"; inconclusive: {hint})." : ")."));
+                + (InconclusiveText.Hint(gain) is { } hint ? $"; {Word(gain)}: {hint})." : ")."));
         if (choice.Advice is TuneAdvice.NoSingleWinner)
         {
             yield return $"No eligible set beats {Joined(choice.Decision.At(SetPlace.Unbeaten), "or")}; "

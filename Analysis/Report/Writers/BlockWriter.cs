@@ -9,7 +9,7 @@ internal sealed class BlockWriter
     private const string Gap = "  ", RowIndent = "    ";
 
     private readonly TextWriter text;
-    private readonly int width, labelWidth;
+    private readonly int width, labelWidth, cellStart;
     private readonly (int At, int Width)[] columns;
 
     private BlockWriter(TextWriter text, ResultBlock[] blocks, int width)
@@ -20,9 +20,11 @@ internal sealed class BlockWriter
         columns = [.. ResultBlock.FilledColumns(blocks).Select(at => (at, lines.Max(line => line[at].Length)))];
         int room = width - RowIndent.Length - columns.Sum(column => Gap.Length + column.Width);
         labelWidth = rows.Select(row => row.Label.Length).Where(length => length <= room).DefaultIfEmpty().Max();
+        // If even the cells alone are too wide, they give up their indent.
+        cellStart = Math.Max(Gap.Length, RowIndent.Length + labelWidth + Gap.Length + Math.Min(0, room));
     }
 
-    /// <summary>The headings recur only where the statistic changes.</summary>
+    /// <summary>The headings recur only where they change.</summary>
     public static void Write(TextWriter text, IReadOnlyList<ResultBlock> blocks, int width)
     {
         int[] filled = ResultBlock.FilledColumns(blocks);
@@ -40,7 +42,7 @@ internal sealed class BlockWriter
 
     private void WriteBlock(ResultBlock block)
     {
-        WriteProse(Gap + block.Title, Gap);
+        WriteProse(Gap + block.Caption, Gap);
         foreach (BlockRow row in block.Rows)
         {
             bool fits = row.Label.Length <= labelWidth;
@@ -55,7 +57,7 @@ internal sealed class BlockWriter
     {
         IEnumerable<string> padded = columns.Select(column =>
             column.At is BlockRow.VerdictColumn ? cells[column.At] : cells[column.At].PadLeft(column.Width));
-        text.Write(RowIndent + label.PadRight(labelWidth) + Gap);
+        text.Write((label is "" ? "" : RowIndent + label).PadRight(cellStart));
         StatementWriter.Write(text, string.Join(Gap, padded).TrimEnd(), tone);
         text.Write("\n");
     }

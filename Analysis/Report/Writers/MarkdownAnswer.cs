@@ -31,7 +31,7 @@ internal static class MarkdownAnswer
     {
         int[] filled = ResultBlock.FilledColumns([block]);
         string[][] rows = [.. block.Rows.Select(row => Row(row.Label, row.Cells))];
-        return [Text(new SummaryTable("", Row(block.Title, block.Headings), rows, [])), List(block.Notes)];
+        return [Text(new SummaryTable("", Row(block.Caption, block.Headings), rows, [])), List(block.Notes)];
 
         string[] Row(string label, string[] cells) => [label, .. filled.Select(at => cells[at])];
     }

@@ -121,9 +121,12 @@ public sealed class CompareCommand(
             ? levels.Select(level => ((JudgedStudy?)level.Judged, level.Result))
             : [(outcome.Judged, outcome.Result)];
 
+    private static bool IsOpen(JudgedStudy judged, ScenarioResult result) =>
+        judged.Open.Count > 0 || result.Decision?.Forecast.UntilDecided is not null;
+
     /// <summary>The next seed count while several sets may still be the best; null to stop.</summary>
     private static int? SeedsToFindBest(ScenarioResult result, int most) =>
-        result.Decision?.SeedsNeeded is { } needed && result.Seeds < most
+        result.Decision?.Forecast.UntilDecided is { } needed && result.Seeds < most
             ? Math.Clamp(needed, result.Seeds + 1, Math.Min(most, 2 * result.Seeds))
             : null;
 
@@ -149,8 +152,9 @@ public sealed class CompareCommand(
             : outcome.Result.Unchanged.NoSetCanDiffer ? "No seed can make the sets differ."
             : Contests(outcome).Any(one => one.Judged!.IsHopeless)
             ? "More seeds cannot decide, as the metric is censored or not measured in some runs."
-            : Contests(outcome).Any(one => one.Judged!.Open.Count > 0 || one.Result.Decision?.SeedsNeeded is not null)
-            ? "Not all verdicts are final."
+            : Contests(outcome).Any(one => IsOpen(one.Judged!, one.Result)) ? "Not all verdicts are final."
+            : Contests(outcome).Any(one => one.Result.Verdicts.Any(change => change.IsAtMargin))
+            ? "Each change has a verdict, or a significant direction."
             : "All verdicts are final.";
         return outcome with
         {

@@ -12,6 +12,7 @@ public sealed class AuditTests
         Assert.That(audit.Coverages.Select(of => of.Seeds), Is.EqualTo(new[] { 5, 10, 20 }));
         Assert.That(Of(Wait, studies: 50, mostSeeds: 5).Coverages[0].Least, Is.InRange(0.85, 0.99));
         Assert.That(audit.FalseEquivalences.Studies, Is.Zero);
+        Assert.That(audit.FalseDirections.Studies, Is.LessThanOrEqualTo(audit.Studies / 10));
 
         static Bounded Wait(ulong seed, string set) =>
             2 + Chance(seed, set) / 100 + (Chance(seed, "event") < 0.2 ? 30 : 0);
@@ -37,6 +38,7 @@ public sealed class AuditTests
             ? new Bounded(1_000, Bound.AtLeast)
             : 2 + Chance(seed, set) / 100 - (set is "other" ? 1 : 0));
         Assert.That(audit.FalseDifferences.Studies, Is.GreaterThan(audit.Studies / 5));
+        Assert.That(audit.FalseDirections.Studies, Is.GreaterThan(audit.Studies / 5));
         Assert.That(audit.FalseDifferences.Example, Is.EqualTo("wait-to-finality-p99 of other"));
     }
 

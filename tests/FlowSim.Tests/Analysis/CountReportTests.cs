@@ -113,7 +113,7 @@ public sealed class CountReportTests
             using StringWriter csv = new(CultureInfo.InvariantCulture);
             CompareCsv.Write(csv, Judge(study));
             double[] any = [.. csv.ToString().Split('\n').Single(line => line.Contains(
-                $",{Count.Name},")).Split(',')[^5..^2]
+                $",{Count.Name},")).Split(',')[^6..^3]
                 .Select(cell => double.Parse(cell, CultureInfo.InvariantCulture))];
             Assert.That(any[0], Is.EqualTo(affected));
             if (any[1] <= share && share <= any[2])

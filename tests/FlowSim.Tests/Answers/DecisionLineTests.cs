@@ -7,16 +7,16 @@ namespace FlowSim.Tests.Answers;
 public sealed class DecisionLineTests
 {
     private const string P50 = "wait-to-finality-p50", P99 = "wait-to-finality-p99", Timeouts = "local-timeouts";
+    private const string NoGain = "No set is shown to beat today. ";
 
     [TestCase(1, 10, "a is best in typical runs.")]
     [TestCase(1, 60, "a is best.")]
-    [TestCase(2, 20, "a and b share the lead in typical runs.")]
-    [TestCase(3, 60, "a, b and c share the lead, and are equivalent.")]
-    [TestCase(4, 20, "a leads in typical runs; 3 more sets are not ruled out.")]
-    [TestCase(4, 60, "a leads; 3 more sets are equivalent.")]
+    [TestCase(2, 20, "a beats today in typical runs; it is ahead of b.")]
+    [TestCase(3, 60, "a beats today; it is equivalent to b and c.")]
+    [TestCase(6, 60, "a beats today; it is equivalent to 5 other sets.")]
     public void Winners_beside_rare_outages(int winners, int seeds, string expected)
     {
-        IEnumerable<Measurement[]> better = "abcd".Take(winners)
+        IEnumerable<Measurement[]> better = "abcdef".Take(winners)
             .Select((name, i) => Runs($"{name}", seeds, _ => [(P50, 2 + 0.001 * i)]));
         ScenarioResult result = SetEvaluation.Of(Judged([P50], [Runs("today", seeds, _ => [(P50, 3)]), .. better]));
 
@@ -26,16 +26,18 @@ public sealed class DecisionLineTests
     [TestCase(10, 1, "a is best.")]
     [TestCase(10, -1, "today is best.")]
     [TestCase(45, 0.001, "today and a are equivalent.")]
-    [TestCase(10, 0.001, "No verdict: today and a so far differ by less than the equivalence margin.")]
-    [TestCase(5, 1, "No verdict: a is likely better than today, but that needs more seeds.")]
-    [TestCase(5, -1, "No verdict: today is likely better than a, but that needs more seeds.")]
-    [TestCase(2, 1, "No verdict: 2 seeds cannot separate the sets.")]
+    [TestCase(10, 0.001, "a is ahead of today, but so far by less than the margin.")]
+    [TestCase(10, -0.001, NoGain + "today is ahead of a.")]
+    [TestCase(5, 0.001, NoGain + "today and a so far differ by less than the equivalence margin.")]
+    [TestCase(5, 1, NoGain + "a is likely better than today, but that needs more seeds.")]
+    [TestCase(5, -1, NoGain + "today is likely better than a, but that needs more seeds.")]
+    [TestCase(2, 1, NoGain + "2 seeds cannot separate the sets.")]
     public void One_metric(int seeds, double gain, string expected) => Assert.That(
-        FirstLine(Judged([P50], Runs("today", seeds, _ => [(P50, 3)]), Runs("a", seeds, _ => [(P50, 3 - gain)]))),
+        Verdict(Judged([P50], Runs("today", seeds, _ => [(P50, 3)]), Runs("a", seeds, _ => [(P50, 3 - gain)]))),
         Is.EqualTo(expected));
 
     [TestCase(6, "It is a trade-off between a and today.")]
-    [TestCase(60, "No verdict: a is ahead of today, but may be worse in p99 finality.")]
+    [TestCase(60, "a is ahead of today, but may be worse in p99 finality.")]
     public void A_gain_with_a_loss(double firstP99, string expected) => Assert.That(
         FirstLine(Judged([P50, P99], Set("today", (P50, 3), (P99, 5)),
             Runs("a", 10, seed => [(P50, 1), (P99, seed == 0 ? firstP99 : 6)]))), Is.EqualTo(expected));
@@ -79,27 +81,27 @@ public sealed class DecisionLineTests
         Measurement[] troubled = [.. Runs("a", 10, _ => [(P50, 2), ("collection-outage", 90)])
             .Select(run => run with { Health = RecordedHealth.Of(run) })];
         Assert.That(FirstLine(Judged([P50], Set("today", (P50, 3)), troubled)),
-            Is.EqualTo("a leads, but has a problem that another set avoids."));
+            Is.EqualTo("a leads, but has a problem that today avoids: collection stalls."));
     }
 
     [TestCase(2, "a leads, but its runs ended too early for a full comparison.")]
-    [TestCase(3, "No verdict: the runs cannot separate the sets, because they ended first; lengthen 'duration'.")]
+    [TestCase(3, NoGain + "The runs cannot separate the sets, because they ended first; lengthen 'duration'.")]
     public void A_censored_metric(double median, string expected)
     {
         Measurement[] censored = [.. Set("a", (P50, median))
             .Select(run => run with { Values = [.. run.Values, new(P99, 4, Bound.AtLeast)] })];
-        Assert.That(FirstLine(Judged([P50, P99], Set("today", (P50, 3), (P99, 5)), censored)), Is.EqualTo(expected));
+        Assert.That(Verdict(Judged([P50, P99], Set("today", (P50, 3), (P99, 5)), censored)), Is.EqualTo(expected));
     }
 
     [Test]
     public void A_gain_per_view_with_longer_stalls() => Assert.That(
-        FirstLine(Judged([Timeouts], Set("today", (Timeouts, 244), ("wait-over-10s", 0)),
+        Verdict(Judged([Timeouts], Set("today", (Timeouts, 244), ("wait-over-10s", 0)),
             Set("a", (Timeouts, 186), ("wait-over-10s", 0.2)))),
-        Is.EqualTo("No verdict: a is ahead of today, but stalls for longer."));
+        Is.EqualTo(NoGain + "a looks better than today, but stalls for longer."));
 
     [TestCase("today", "only today remains.")]
     [TestCase("today a", "a is best.")]
-    [TestCase("a b", "a and b so far differ by less than the equivalence margin.")]
+    [TestCase("a b", "no set is shown to beat a. a is ahead of b.")]
     public void Among_the_sets_that_flow_go_has(string sets, string expected)
     {
         JudgedStudy judged = Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)), Set("b", (P50, 2.01)));
@@ -114,9 +116,13 @@ public sealed class DecisionLineTests
     public void A_gain_that_does_not_win(bool failsMore, string doubt)
     {
         ScenarioResult result = WithWinner();
-        Decision open = Opened(result) with { FailsMore = failsMore ? [("a", Harm.IncorrectSeal)] : [] };
+        Decision open = Opened(result) with
+        {
+            FailsMore = failsMore ? [("a", Harm.IncorrectSeal)] : [],
+            Standing = result.Decision!.Standing with { Improvers = [], Ahead = ["a"] },
+        };
 
-        Assert.That(Line(result, open), Is.EqualTo($"No verdict: a is ahead of today, but {doubt}."));
+        Assert.That(Line(result, open), Is.EqualTo($"a is ahead of today, but {doubt}."));
     }
 
     [Test]
@@ -134,7 +140,7 @@ public sealed class DecisionLineTests
     {
         ScenarioResult result = WithWinner();
         Assert.That(Line(result, Opened(result) with { Gains = [] }),
-            Is.EqualTo("No verdict: no deciding metric can compare the sets."));
+            Is.EqualTo(NoGain + "No deciding metric can compare the sets."));
     }
 
     [Test]
@@ -144,7 +150,7 @@ public sealed class DecisionLineTests
         Contrast same = result.Decision!.Gains[0] with { Verdict = Claim.Undecided, CannotDiffer = true };
 
         Assert.That(Line(result, Opened(result) with { Gains = [], Open = [same] }),
-            Is.EqualTo("No verdict: today and a cannot differ in the deciding metrics."));
+            Is.EqualTo(NoGain + "today and a cannot differ in the deciding metrics."));
     }
 
     [Test]
@@ -159,7 +165,7 @@ public sealed class DecisionLineTests
             Divergence = rates with { Arms = [rates.Arms[0], rates.Arms[1] with { Returns = new(true, null) }] },
         };
 
-        Assert.That(Line(result, Opened(result)), Is.EqualTo("No verdict: the sets cannot be compared."));
+        Assert.That(Line(result, Opened(result)), Is.EqualTo(NoGain + "The sets cannot be compared."));
     }
 
     [Test]
@@ -207,11 +213,18 @@ public sealed class DecisionLineTests
     private static Decision Opened(ScenarioResult result) => result.Decision! with
     {
         Outcome = DecisionOutcome.Inconclusive,
+        Standing = new("today"),
         Ranking = [.. result.Decision.Ranking.Select(one => new PlacedSet(one.Set, SetPlace.Unbeaten, []))],
     };
 
     private static string Line(ScenarioResult result, Decision decision) =>
         new DecisionLine(result, decision, new ReadoutNames(result)).Text();
+
+    private static string Verdict(JudgedStudy judged)
+    {
+        ScenarioResult result = SetEvaluation.Of(judged);
+        return Line(result, result.Decision!);
+    }
 
     private static string FirstLine(JudgedStudy judged) => FirstLine(SetEvaluation.Of(judged));
 

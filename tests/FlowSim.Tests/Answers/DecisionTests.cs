@@ -46,10 +46,10 @@ public sealed class DecisionTests
     }
 
     [Test]
-    public void Equal_winners_are_all_named_whatever_the_order_of_the_sets([Range(0, 2)] int first)
+    public void Equal_winners_are_all_named_whatever_their_order([Range(0, 1)] int first)
     {
-        Measurement[][] sets = [Set("today", (P50, 3)), Set("a", (P50, 2)), Set("b", (P50, 2.01))];
-        ScenarioResult result = SetEvaluation.Of(Judged([P50], [.. sets[first..], .. sets[..first]]));
+        Measurement[][] sets = [Set("a", (P50, 2)), Set("b", (P50, 2.01))];
+        ScenarioResult result = SetEvaluation.Of(Judged([P50], Set("today", (P50, 3)), sets[first], sets[1 - first]));
         Assert.That(result.Decision!.Winners, Is.EqualTo(new[] { "a", "b" }));
         Assert.That(result.Decision.PlaceOf("today").Place, Is.EqualTo(SetPlace.Beaten));
         Assert.That(result.Decision.AreEquivalent, Is.False, "ten seeds cannot show it");

@@ -19,7 +19,7 @@ public sealed class FirstSentenceTests
             Runs("noisy", 10, seed => [(P50, seed % 2 == 0 ? 1 : 4)])));
         Statement said = ResultText.Of(result);
         Assert.That(result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
-        Assert.That(said.Parts.Answer, Is.EqualTo(["No verdict: 10 seeds cannot separate a and noisy.",
+        Assert.That(said.Parts.Answer, Is.EqualTo(["a beats today; it is not separated from noisy.",
             "For a:", "  median finality: 2.01 s, vs 3.01 s with today"]));
     }
 
@@ -47,7 +47,8 @@ public sealed class FirstSentenceTests
         {
             Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)], Criteria.Usual.Deciding),
         });
-        Assert.That(said.Parts.Answer[0], Is.EqualTo("No verdict: 10 seeds cannot separate a and noisy."));
+        Assert.That(said.Parts.Answer.Take(2),
+            Is.EqualTo(["No set is shown to beat today.", "10 seeds cannot separate a and noisy."]));
         Assert.That(said.Parts.Answer[^1], Is.EqualTo("Not shown to qualify: today (limit on local timeouts)"));
     }
 
@@ -78,8 +79,8 @@ public sealed class FirstSentenceTests
     public void A_tie_among_better_sets_keeps_the_gain_over_the_baseline()
     {
         Statement said = Said(Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)), Set("b", (P50, 2.01))));
-        Assert.That(said.Parts.Answer,
-            Is.EqualTo(["a and b share the lead.", "For a:", "  median finality: 2.01 s, vs 3.01 s with today"]));
+        Assert.That(said.Parts.Answer, Is.EqualTo(["a beats today; it is ahead of b.", "b also beats today.",
+            "For a:", "  median finality: 2.01 s, vs 3.01 s with today"]));
     }
 
     [TestCase(39, true)]
@@ -97,10 +98,10 @@ public sealed class FirstSentenceTests
     {
         Measurement[][] twins = [Set("a", (P50, 2), (Timeouts, 300)), Set("b", (P50, 2.001), (Timeouts, 300))];
         ScenarioResult result = SetEvaluation.Of(
-            Judged([P50], twins[first], twins[1 - first], Set("long", (P50, 3), (Timeouts, 200))));
+            Judged([P50], Set("long", (P50, 3), (Timeouts, 200)), twins[first], twins[1 - first]));
         Assert.That(result.Drawbacks.Select(one => (one.Contrast.Set, one.Contrast.Metric, one.Contrast.Reference)),
             Is.EquivalentTo(new[] { ("a", Timeouts, "long"), ("b", Timeouts, "long") }));
-        Assert.That(ResultText.Of(result).Parts.Answer, Has.Member("a and b share the lead.")
+        Assert.That(ResultText.Of(result).Parts.Answer, Has.Member("b also beats long.")
             .And.One.Match("^Against (a and b|b and a):"));
     }
 
@@ -117,19 +118,17 @@ public sealed class FirstSentenceTests
     public void Inconclusive_beside_an_interval_without_zero_gives_margin_and_seeds()
     {
         JudgedStudy judged = Judged([P50], Set("today", (P50, 2)),
-            Runs("a", 10, seed => [(P50, 1.9 + 0.01 * (seed * 7 % 10))]));
+            Runs("a", 10, seed => [(P50, 1.8 + 0.025 * (seed * 7 % 10))]));
         ScenarioResult result = SetEvaluation.Of(judged);
         Contrast open = result.Decision!.Open.Single();
         Assert.That((open.Verdict, open.Difference!.High < 0), Is.EqualTo((Claim.Undecided, true)));
-        string seeds = open.SeedsNeeded is { } needed
-            ? FormattableString.Invariant($"about {needed} seeds should decide")
-            : "500 seeds may not decide";
+        string seeds = FormattableString.Invariant($"about {open.SeedsNeeded} seeds should decide");
         Statement said = ResultText.Of(result);
-        Assert.That(said.Answer, Does.StartWith("No verdict: 10 seeds cannot separate the sets."));
+        Assert.That(said.Answer, Does.StartWith("No set is shown to beat today. 10 seeds cannot separate the sets."));
         Assert.That(said.Parts.Assumptions.Single(row => row.Label is "seeds").Text,
             Does.Contain("0.050 s margin").And.Contain(seeds));
-        Assert.That(said.Appendix.Blocks[0].Notes,
-            Has.Some.EndsWith($" {open.SeedsNeeded ?? 500} (margin 0.050 s) with a"));
+        Assert.That(said.Appendix.Blocks[0].Notes, Has.Some.EndsWith($" {open.SeedsNeeded} with a"));
+        Assert.That(said.Appendix.Blocks[0].Margin, Is.EqualTo("0.050 s"));
         Assert.That(MarginRow.Of(judged.Metrics[0]).Cells[0].Label, Does.Contain(seeds));
     }
 

@@ -72,7 +72,7 @@ public sealed class LeadingSetTests
                     flags: --hotstuff-min-timeout=845ms --cruise-ctl-max-view-duration=710ms
             """).Scenarios[0];
         Statement statement = ResultText.Of(result);
-        Assert.That(statement.Conclusion, Does.Contain("share the lead").And.Contain(" s with today"));
+        Assert.That(statement.Conclusion, Does.Contain("also beats today").And.Contain(" s with today"));
         Assert.That(statement.Drawbacks, Has.One.Contain("33% more blocks to execute"));
         foreach (ClaimRank rank in (ClaimRank[])[ClaimRank.Drawback, ClaimRank.Outline])
             Assert.That(statement.At(rank), Has.One.Match(@"(of|Against) \S+ and \S+: 33% more blocks"));

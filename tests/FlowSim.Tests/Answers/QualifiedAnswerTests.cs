@@ -124,8 +124,8 @@ public sealed partial class QualifiedAnswerTests
         Assert.That(decision.Texts("best"), Is.EqualTo(["650ms+KI=0.06"]));
         Assert.That(decision.Texts("winners"), Is.EqualTo([.. decision.Texts("best"), .. decision.Texts("notRuledOut")])
             .And.Length.EqualTo(6));
-        Assert.That(output, Does.Contain("leads; 5 more sets are not ruled out.").And.Not.Contain("is best")
-            .And.Match(@"decide flowsim compare .* --until-decided \d+"));
+        Assert.That(output, Does.Match(@" beats \S+; it is .* 5 other sets also beat ").And.Not.Contain("is best")
+            .And.Match(@"decide flowsim .* --(until-decided|seeds) \d+"));
         Assert.That(output, Does.Match(@"For \S+ median finality: ([\d.]+) s, vs .* Results, .* \1 s "));
     }
 
@@ -145,7 +145,7 @@ public sealed partial class QualifiedAnswerTests
     {
         using Tiny tiny = Case("signed-medians");
         Assert.That(Flat(tiny.Run().Output),
-            Does.Match(@"Absolute epoch end error \S+ 0\.091 s \S+ \S+ 0\.026 s \S+ -0\.066 s "));
+            Does.Match(@"Absolute epoch end error \(margin 0\.10 s\) \S+ 0\.091 s \S+ 0\.026 s -0\.066 s "));
     }
 
     private static Tiny Case(string name) => new(Repository.Text($"tests/FlowSim.Tests/Answers/cases/{name}.yaml"));

@@ -38,7 +38,7 @@ public sealed class ReadoutTests
         AnswerParts parts =
             PartsOf(Judged([P50], Exact("today", (P50, 3)), Exact("a", (P50, 2)), Exact("b", (P50, 2.01))));
 
-        Assert.That(parts.Answer[0], Is.EqualTo("a and b share the lead."));
+        Assert.That(parts.Answer[0], Is.EqualTo("a beats today; it is ahead of b."));
     }
 
     [Test]
@@ -47,7 +47,8 @@ public sealed class ReadoutTests
         AnswerParts parts = PartsOf(Judged([P50, P99], [.. TradeOff.Select(runs => runs[..3])]));
 
         Assert.That(parts.Answer, Has.One.Contains("seeds").And.None.StartsWith("For "));
-        Assert.That(parts.Answer[0], Is.EqualTo("No verdict: 3 seeds cannot separate the sets."));
+        Assert.That(parts.Answer.Take(2),
+            Is.EqualTo(["No set is shown to beat today.", "3 seeds cannot separate the sets."]));
     }
 
     [Test]

@@ -46,14 +46,14 @@ public sealed class ReportedCaseTests
                   - { name: KI=0.1, constants: { KI: 0.1 } }
                   - { name: candidate, constants: { KI: 0.1, KP: 0.4 }, hotstuff-min-timeout: 950ms }
             """));
-        Assert.That(said.Conclusion, Does.StartWith("No verdict: ")
+        Assert.That(said.Conclusion, Does.StartWith("candidate beats shipped; ")
             .And.Match(@"For candidate: median finality: \S+ s, vs \S+ s with shipped"));
         Assert.That(said.Source!.Decision!.NotRuledOut, Is.EqualTo(["KI=0.1", "longer"]));
     }
 
     [Test]
     [Long]
-    public void A_twin_of_the_baseline_has_its_drawbacks()
+    public void A_poor_set_makes_no_winner_of_the_baseline_or_its_twin()
     {
         ScenarioResult result = Result(Head + """
                 profile: mainnet-2026
@@ -68,11 +68,9 @@ public sealed class ReportedCaseTests
                   - { name: one-ms-more, hotstuff-min-timeout: 1046ms }
                   - { name: long, hotstuff-min-timeout: 2s }
             """);
-        var drawbacks = result.Drawbacks.ToLookup(
-            one => one.Contrast.Set, one => (one.Contrast.Metric, one.Contrast.Reference));
-        Assert.That(drawbacks["one-ms-more"],
-            Is.EquivalentTo(drawbacks["today"]).And.Contain(("local-timeouts", "long")));
-        Assert.That(ResultText.Of(result).Parts.Answer, Has.One.Match("^Against .*one-ms-more"));
+        Assert.That(result.Decision!.At(SetPlace.Unbeaten), Is.EquivalentTo(["today", "one-ms-more"]));
+        Assert.That(result.Drawbacks.Select(one => one.Contrast.Reference), Has.None.EqualTo("long"));
+        Assert.That(ResultText.Of(result).Parts.Answer, Has.None.Contain("with long"));
     }
 
     [Test]
@@ -91,7 +89,7 @@ public sealed class ReportedCaseTests
             Does.StartWith("short is best in typical runs.\nFor short:\n  p99 finality")
                 .And.Contain("\n0 of 8 runs per set had node outages."));
         Assert.That(Result(WithSeeds($"[{string.Join(", ", lucky.Append(hasOutage[true].First()))}]")).Answer,
-            Does.StartWith("No verdict: ").And.Contain("\n1 of 9 runs per set had node outages."));
+            Does.StartWith("No set is shown to beat ").And.Contain("\n1 of 9 runs per set had node outages."));
 
         static string WithSeeds(string seeds) => RareHarm.Replace("SEEDS", seeds);
     }

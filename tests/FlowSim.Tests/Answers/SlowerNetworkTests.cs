@@ -60,9 +60,10 @@ public sealed class SlowerNetworkTests
         IEnumerable<Contrast> changes = result.Estimates.Select(one => one.VersusBaseline).OfType<Contrast>()
             .Where(one => PeriodMetrics.Plain(one.Metric) is P50 or "finality-p50" or "wait-to-finality-p99")
             .Select(one => one.Set == slow ? one : one.Reversed);
-        Assert.That(changes.Select(one => PairedChange.Verdict(one)), Is.Not.Empty.And.None.EndWith("better"), yaml);
+        Assert.That(changes.Select(ContrastText.Word), Is.Not.Empty.And.None.Match("better$|ahead"), yaml);
         Assert.That(result.Decision?.Winners ?? [], Does.Not.Contain(slow), yaml);
-        Assert.That(result.Answer, Does.Not.Match($"{slow} (is best|is likely better|leads)|For {slow}"), yaml);
+        Assert.That(result.Answer,
+            Does.Not.Match($"{slow} (is best|is likely better|leads|beats|is ahead)|For {slow}"), yaml);
     }
 
     [TestCase($"sets: [{Disks}]")]
@@ -127,7 +128,7 @@ public sealed class SlowerNetworkTests
         Measurement[] today = Set("today", (PerBlock, 3), (Standstill.Tells.Name, 0))[..5];
         Measurement[] other = Set("other", (PerBlock, 2), (Standstill.Tells.Name, longWaits))[..5];
         Contrast change = SetEvaluation.Of(Judged([PerBlock], today, other)).Find(PerBlock, "other")!.VersusBaseline!;
-        Assert.That(PairedChange.Verdict(change), Is.EqualTo(verdict));
+        Assert.That(ContrastText.Word(change), Is.EqualTo(verdict));
     }
 
     private static IEnumerable<string> Shown(ScenarioResult result) =>

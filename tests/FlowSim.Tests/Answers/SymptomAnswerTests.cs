@@ -42,7 +42,7 @@ public sealed class SymptomAnswerTests
         Assert.That(result.Claims[0], Has.Property("Rank").EqualTo(ClaimRank.Symptom));
         Assert.That(result.Claims[0].Sets, Does.Contain("fast"));
         PageAnswer answer = result.PartsShown();
-        Assert.That(answer.Answer[0], Is.EqualTo("fast leads, but has a problem that another set avoids."));
+        Assert.That(answer.Answer[0], Does.Match(@"^fast leads, but has a problem that \S+ avoids: \w"));
         Assert.That(answer.Answer, Has.None.Match(@"\b(best|better)\b"));
         Assert.That(answer.AffectedBy(code), Has.Some.StartWith("fast"));
         Assert.That(ToldIn(ResultText.Of(result)).SelectMany(one => one.Sets), Does.Contain("fast"));

@@ -200,7 +200,7 @@ public sealed class FirstScreenTests
         int[] filled = ResultBlock.FilledColumns([block]);
         return
         [
-            block.Title, .. filled.Select(at => block.Headings[at]),
+            block.Caption, .. filled.Select(at => block.Headings[at]),
             .. block.Rows.SelectMany(row => filled.Select(at => row.Cells[at]).Prepend(row.Label)), .. block.Notes,
         ];
     }

@@ -22,7 +22,8 @@ internal sealed class AnswerLists(RenderedStudy study)
     [
         (@"^(?<sets>.*) (is best|share the lead|leads\b)|^only (?<sets>.*) qualifies", "winner"),
         ("^it is a trade-off between (?<sets>.*)", "trade-off"), ("^no set qualifies", "none-eligible"),
-        ("^(?!.* lead)(?<sets>.*) are equivalent", "equivalent"),
+        ("^(?!.* lead|the values)(?<sets>.*) are equivalent|^the values that qualify are equivalent", "equivalent"),
+        ("^no set is shown to beat|^(?<sets>[^;]*) is ahead of [^;]*, but the gain", "inconclusive"),
     ];
 
     private readonly StudyData data = study.Data;

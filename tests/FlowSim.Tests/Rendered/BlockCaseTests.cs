@@ -77,7 +77,7 @@ public sealed class BlockCaseTests
         RenderedStudy study = Run(Nodes(4), "seeds: 1..12", "duration: 40s", "warmup-views: 5", $"decides: [{P50}]",
             "sweep: { target-view-time: [800ms, 600ms], KD: [3, 2.9, 2.8, 2.7, 2.6, 2.5] }");
 
-        Assert.That(study.Parts.Answer[0], Does.Match("600 ?ms.* leads.*; 5 more sets are"));
+        Assert.That(study.Parts.Answer[0], Does.Match("600 ?ms.* beats .*; it is not separated from 5 other sets"));
         Assert.That((study.Blocks[0].Rows.Count, study.DetailBlocks[0].Rows.Count), Is.EqualTo((10, 12)));
         Assert.That(study.Parts.Results!.Notes, Has.Member("The details have 2 more sets."));
     }
@@ -103,7 +103,7 @@ public sealed class BlockCaseTests
             $"sets: [{{ name: defaults }}, {Fast}, {{ name: slow, target-view-time: 880ms }}]");
 
         Assert.That(study.Blocks[0].Rows.Select(row => row.Verdict), Is.EqualTo(["", "likely better", "likely worse"]));
-        Assert.That(study.Parts.Answer[0], Does.StartWith("No verdict: fast is likely better than"));
+        Assert.That(study.Parts.Answer[1], Does.StartWith("fast is likely better than defaults"));
         Assert.That(study.Data.Result.Word("decision.outcome"), Is.EqualTo("inconclusive"));
         Assert.That(study.Data.Contrasts.Select(one => one.Text("verdict")), Has.None.Match("better|worse"));
     }

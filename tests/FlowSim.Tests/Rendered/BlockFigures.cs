@@ -22,7 +22,7 @@ internal sealed class BlockFigures(RenderedStudy study)
     [
         .. study.BlockCells.SelectMany(Comparison),
         .. study.Blocks.Concat(study.DetailBlocks)
-            .SelectMany(block => Headings(block).Concat(Notes(block)).Concat(KindsOfStart(block))),
+            .SelectMany(block => Headings(block).Concat(Notes(block)).Concat(KindsOfStart(block)).Concat(Margin(block))),
     ];
 
     private IEnumerable<string> Comparison(ShownCell cell)
@@ -32,6 +32,21 @@ internal sealed class BlockFigures(RenderedStudy study)
         if (cell.InBlock!.Change is not "" && !HasChange(cell, contrast, scale))
             yield return $"not the paired change: {cell}";
         if (!Verdicts(contrast).Contains(cell.InBlock.Verdict)) yield return $"not its verdict: {cell}";
+    }
+
+    /// <summary>The title has the margin of each change, in the same unit.</summary>
+    private IEnumerable<string> Margin(ResultBlock block)
+    {
+        foreach (ShownCell cell in ShownCell.In(block).Where(one => one.InBlock!.Change is not ""))
+        {
+            (JsonElement contrast, double scale) = ContrastOf(cell);
+            if (contrast.Number("margin") is not { } margin) continue;
+            bool isInPercent = cell.InBlock!.Change.Says("%");
+            double size = isInPercent ? margin / BaselineOf(cell, contrast) ?? double.NaN : margin * scale;
+            PrintedNumber[] printed = PrintedNumber.In(block.Margin);
+            bool isTold = printed is [_, _] || (printed is [var only] && only.Is(size));
+            if (!isTold || block.Margin.Says("%") != isInPercent) yield return $"not the margin: {block.Caption}";
+        }
     }
 
     /// <summary>Diverged nodes may be tested as a share, which the scale turns into their number.</summary>
@@ -91,7 +106,8 @@ internal sealed class BlockFigures(RenderedStudy study)
         (double? low, double? high) = (contrast.Number("difference.low"), contrast.Number("difference.high"));
         double margin = contrast.Number("margin") ?? 0;
         bool isBeyond = contrast.Word("difference.censoring") is "none" && (low > margin || high < -margin);
-        if (!isBeyond || low * contrast.Number("meanDifference") < 0) yield return "inconclusive";
+        if (!isBeyond || low * contrast.Number("meanDifference") < 0)
+            yield return contrast.Word("direction") ?? "inconclusive";
         if (contrast.Number("higher") + contrast.Number("lower") == 0) yield return "identical";
         if (low >= -margin && high <= margin) yield return "small";
         if (!isBeyond) yield break;
@@ -101,7 +117,7 @@ internal sealed class BlockFigures(RenderedStudy study)
 
     private IEnumerable<string> Headings(ResultBlock block) =>
         from cell in ShownCell.In(block)
-        where cell.InBlock!.Interval.Any(char.IsDigit)
+        where (cell.InBlock!.Interval + cell.InBlock.ChangeInterval).Any(char.IsDigit)
         from row in data.EstimatesOf(MetricOf(cell), cells.SamplesOf(cell)[0])
         where !PrintedNumber.In(block.Level).Any(level => level.Is(row.FindNumber("level")))
             || !row.Has("statistic", StatisticOf(block))

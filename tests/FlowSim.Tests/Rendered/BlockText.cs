@@ -11,7 +11,7 @@ internal static class BlockText
     public static string Of(IEnumerable<ResultBlock> blocks) => string.Concat(
         from block in blocks
         let rows = block.Rows.Select(row => row.Label + Cells(block.Headings, row.Cells))
-        select block.Title + string.Concat(rows.Concat(block.Notes)));
+        select block.Caption + string.Concat(rows.Concat(block.Notes)));
 
     /// <summary>A number ends where its heading ends, and a verdict begins where its heading begins.</summary>
     public static string OfTerminal(string text)
@@ -23,7 +23,7 @@ internal static class BlockText
         {
             Match[] pieces = [.. Pattern(@"\S+( \S+)*").Matches(line).Cast<Match>()];
             isNote = line.Says(isNote ? "^    " : "^    [^ ].*: ");
-            if (line.Says(@"^ {6,}(median|mean|share|count|value|state)(  +(\d+% CI|change|verdict))*$"))
+            if (line.Says(@"^ {6,}(median|mean|share|count|value|state)(  +((its )?\d+% CI|change|verdict))*$"))
                 headings = pieces;
             else if (isNote) read.Add(line);
             else read.AddRange(pieces.Select(piece => Under(headings, piece)));

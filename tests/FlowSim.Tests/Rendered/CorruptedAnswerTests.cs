@@ -104,6 +104,7 @@ public sealed class CorruptedAnswerTests
     [TestCase(Leader, "^-(?=.* s)", "+", "not the paired change")]
     [TestCase(Leader, " to -", " to -1", "not the paired change")]
     [TestCase(Upgrade, @"≥\+", "+", "not the paired change")]
+    [TestCase(Leader, @"^[\d.]+%$", "1$&", "not the margin")]
     [TestCase(Leader, "^better$", "likely better", "not its verdict")]
     [TestCase(Downtime, "^inconclusive$", "likely worse", "not its verdict")]
     [TestCase(Downtime, "^inconclusive$", "small", "not its verdict")]
@@ -206,7 +207,11 @@ public sealed class CorruptedAnswerTests
         };
 
         ResultBlock Block(ResultBlock block) => new(Changed(block.Title), Changed(block.Statistic),
-            Changed(block.Level), [.. block.Rows.Select(Row)], [.. block.Notes.Select(Changed)]);
+            Changed(block.Level), [.. block.Rows.Select(Row)], [.. block.Notes.Select(Changed)])
+        {
+            Margin = Changed(block.Margin),
+            HasOwnIntervals = block.HasOwnIntervals,
+        };
 
         BlockRow Row(BlockRow row) => new(Changed(row.Label), Changed(row.Value))
         {

@@ -8,7 +8,8 @@ internal static class MarkLegends
     /// <summary>Any symbol but those of numbers, comparisons and punctuation, and the words that qualify a figure.
     /// </summary>
     private const string Mark = @"(?!(?<=[a-z\d] )[≤≥] )[^\w\s.,:;%/()\[\]+='@\\-]"
-        + @"|until halt|(?<=\()n(?==)|(?<=. )inconclusive|(?<=verdict: )(likely|small|censored|mixed)";
+        + @"|until halt|(?<=\()n(?==)|(?<=. )inconclusive"
+        + "|(?<=verdict: )(likely|small|ahead|behind|censored|mixed)";
 
     public static IEnumerable<string> Violations(RenderedStudy study) =>
     [

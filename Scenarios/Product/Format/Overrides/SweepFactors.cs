@@ -65,6 +65,7 @@ internal static class SweepFactors
         return new FactorLevel(level.Key.Text, FlowText.Of(level.Value), number ?? NumberOf(level.Value))
         {
             Label = input.Label,
+            Number = InputNumber.Of(level.Value)?.InBaseUnit ?? NumberOf(level.Value),
             Kind = input.IsOfEnvironment ? FactorKind.Environment
                 : input.Count is null ? FactorKind.Choice
                 : FactorKind.Size,

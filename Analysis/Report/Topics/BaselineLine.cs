@@ -1,0 +1,117 @@
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Says whether any set beats the baseline, where there is neither a single winner nor a trade-off.</summary>
+internal sealed class BaselineLine(ScenarioResult result, Decision decision, ReadoutNames names)
+{
+    /// <summary>More sets are only counted, as a sweep gives them long names.</summary>
+    private const int MostNamed = 3;
+
+    private readonly BaselineStanding standing = decision.Standing;
+    private readonly string[] leaders = ReadoutLeads.Leaders(result, decision);
+
+    private string Baseline => names.Set(standing.Baseline);
+
+    private bool IsBaselineRuledOut => decision.PlaceOf(standing.Baseline).Place >= SetPlace.BreaksLimit;
+
+    /// <summary>The sentences on a set that beats the baseline, or is ahead of it.</summary>
+    public string About(string candidate)
+    {
+        bool beats = standing.Improvers.Contains(candidate);
+        string first = beats ? Beats(candidate) : IsAhead(candidate);
+        string[] others = [.. (beats ? standing.Improvers.Intersect(leaders) : standing.Ahead).Except([candidate])];
+        if (others is []) return first;
+        string verb = beats ? (others is [_] ? "also beats" : "also beat")
+            : (others is [_] ? "is also ahead of" : "are also ahead of");
+        return $"{first} {Others(others)} {verb} {Baseline}{Flaws(others)}.";
+    }
+
+    /// <summary>What the runs suggest if no set is ahead of the baseline; null for nothing.</summary>
+    public string? Tendency()
+    {
+        string[] rivals = [.. leaders.Except([standing.Baseline])];
+        if (rivals.Select(GainAndLoss).FirstOrDefault(text => text is not null) is { } mixed) return mixed;
+        if (Array.FindAll(rivals, IsLikelyBetter) is [_, ..] likely)
+        {
+            return $"{names.Sets(likely)} {(likely is [_] ? "is" : "are")} likely better than {Baseline}, but that "
+                + "needs more seeds.";
+        }
+
+        return standing.Trailing is [] ? null : $"{Baseline} is ahead of {names.Sets(standing.Trailing)}.";
+    }
+
+    private string Beats(string set)
+    {
+        string claim = $"{names.Set(set)} beats {Baseline}"
+            + (IsBaselineRuledOut ? ", which is ruled out" : DecisionLine.Proviso(result, standing.ContrastsOf(set)));
+        string? flaw = Flaw(set), rivals = Rivals(set);
+        if (rivals is null) return flaw is null ? $"{claim}." : $"{claim}, but {flaw}.";
+        return flaw is null ? $"{claim}; it {rivals}." : $"{claim}, but {flaw}. It {rivals}.";
+    }
+
+    /// <summary>How a set stands against the other leaders, as a predicate; null without any.</summary>
+    private string? Rivals(string set)
+    {
+        // Verdicts need not be transitive, so a set that does not beat the baseline may beat this one.
+        if (Array.FindAll(leaders, other => decision.Beats(other, set)) is [_, ..] better)
+            return $"is beaten by {names.Sets(better)}";
+        (string Relation, IEnumerable<string> Sets)[] groups =
+        [
+            ("ahead of", standing.Trailing),
+            ("equivalent to", standing.Equivalent),
+            ("not separated from", leaders.Except([set, .. standing.Trailing, .. standing.Equivalent])),
+        ];
+        string[] clauses =
+            [.. groups.Where(one => one.Sets.Any()).Select(one => $"{one.Relation} {Others([.. one.Sets])}")];
+        return clauses is [] ? null : $"is {string.Join(", and ", clauses)}";
+    }
+
+    private string Others(string[] sets) =>
+        sets.Length > MostNamed ? Strings.Count(sets.Length, "other set") : names.Sets(sets);
+
+    private string IsAhead(string set)
+    {
+        Contrast[] versus = standing.ContrastsOf(set);
+        string claim = $"{names.Set(set)} is ahead of {Baseline}"
+            + (OutageText.AreRare(result) ? " in typical runs" : "");
+        if (Doubt(set, versus) is { } doubt) return $"{claim}, but {doubt}.";
+        bool isSmall = versus.Where(one => one.IsAhead).All(one => one.IsSmall);
+        return $"{claim}, but {(isSmall ? "so far by less than the margin" : "the gain may be negligible")}.";
+    }
+
+    /// <summary>What else than the size of its gain keeps a set from beating the baseline; null for nothing.</summary>
+    private string? Doubt(string set, Contrast[] versus)
+    {
+        if (Array.Find(versus, one => one.IsSuspect) is { } loss)
+            return $"may be worse in {BlockTitle.Of(result, loss.Metric, loss.Condition)}";
+        if (decision.FailsMore.Any(one => one.Set == set)) return "its upgrade fails more often";
+        return Flaw(set) ?? (versus.Any(one => one.IsGain) ? "takes longer to settle" : null);
+    }
+
+    /// <summary>What would keep a winner from being called best, as a predicate; null for nothing.</summary>
+    private string? Flaw(string set) => LeaderFlaws.Find(result, names, set)
+        ?? (standing.ContrastsOf(set).Any(one => one.HidesOwnValue) && result.Divergence is null
+            ? LeaderFlaws.Censoring(result, set)
+            : null);
+
+    private string Flaws(string[] sets)
+    {
+        if (sets is [var only]) return Flaw(only) is { } own ? $", but {own}" : "";
+        string? flawed = Array.Find(sets, set => Flaw(set) is not null);
+        return flawed is null ? "" : $", but {names.Set(flawed)} {Flaw(flawed)}";
+    }
+
+    private string? GainAndLoss(string set)
+    {
+        Contrast[] versus = standing.ContrastsOf(set);
+        Contrast? gain = Array.Find(versus, one => one.IsAhead), loss = Array.Find(versus, one => one.IsBehind);
+        if (gain is null || loss is null) return null;
+        return $"{names.Set(set)} is ahead in {BlockTitle.Of(result, gain.Metric, gain.Condition)}, but behind in "
+            + $"{BlockTitle.Of(result, loss.Metric, loss.Condition)}.";
+    }
+
+    private bool IsLikelyBetter(string set) => result.MayBeBest(set) && standing.ContrastsOf(set) is var versus
+        && versus.Any(one => one is { IsLikely: true, HidesHarm: false, MedianGain: > 0 })
+        && !versus.Any(one => one.IsSuspect || one.IsCost || one.IsBehind);
+}

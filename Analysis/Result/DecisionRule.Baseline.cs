@@ -1,0 +1,60 @@
+namespace FlowSim.Analysis.Result;
+
+/// <content>The part of the rule that asks whether to change anything.</content>
+internal sealed partial class DecisionRule
+{
+    /// <summary>The baseline or, if that does not compete, the first set that does.</summary>
+    private string Incumbent =>
+        field ??= worlds[0].Judged.Study.Sets.Prepend(Baseline).FirstOrDefault(sets.Contains, Baseline);
+
+    /// <summary>An unconfirmed limit is not enough, as the baseline may well meet it.</summary>
+    private bool IsIncumbentRuledOut => Exclusion(Incumbent) >= SetPlace.BreaksLimit;
+
+    /// <summary>Whether an eligible set beats the baseline, in the metrics or because that is ruled out.</summary>
+    private bool BeatsIncumbent(string set)
+    {
+        if (beats.Contains((set, Incumbent))) return true;
+        // The runs of a set that never settled, or did not finish its rollout, do not show that it is any better.
+        return IsIncumbentRuledOut && !unfinished.Contains(set) && !worlds.Any(there => there.Judged.LacksPeriod(set));
+    }
+
+    private static bool IsAheadWithoutLoss(Contrast[] aims) =>
+        aims.Any(aim => aim.IsAhead) && !aims.Any(aim => aim.IsBehind || aim.IsCost);
+
+    /// <summary>Puts each unbeaten set before those that it is ahead of, and otherwise keeps their order.</summary>
+    private string[] InOrderOfDirections(string[] front)
+    {
+        List<string> left = [.. front], ordered = [];
+        while (left is [var first, ..])
+        {
+            // Directions need not be transitive, so every set may trail another.
+            string next = left.Find(set => !left.Exists(other => ahead.Contains((other, set)))) ?? first;
+            left.Remove(next);
+            ordered.Add(next);
+        }
+
+        return [.. ordered];
+    }
+
+    private BaselineStanding StandingIn(PlacedSet[] ranking, string[] front, string[] eligible)
+    {
+        // A set that gains on one rival by being slower may gain on the baseline for the same reason.
+        IEnumerable<string> slower = FalseGains(front, eligible).Select(gain => gain.Set);
+        string[] others = [.. ranking.Select(one => one.Set).Intersect(eligible).Except(slower.Append(Incumbent))];
+        string[] improvers = Array.FindAll(others, BeatsIncumbent);
+        ILookup<string, Contrast> versus = others.SelectMany(set => Aims(set, Incumbent)).ToLookup(aim => aim.Set);
+        BaselineStanding standing = new(Incumbent)
+        {
+            Improvers = improvers,
+            Ahead = [.. others.Intersect(front).Except(improvers)
+                .Where(set => IsAheadWithoutLoss([.. versus[set]]) && !Trails(set, eligible))],
+            Contrasts = [.. versus.SelectMany(aims => aims.OrderByDescending(aim => aim.Size))],
+        };
+        string first = standing.Candidate ?? Incumbent;
+        return standing with
+        {
+            Equivalent = Array.FindAll(front, set => AreEqual(Aims(first, set))),
+            Trailing = Array.FindAll(front, set => ahead.Contains((first, set))),
+        };
+    }
+}

@@ -1,0 +1,84 @@
+using FlowSim.Analysis.Comparison;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>A sweep of one numeric parameter, and the values at which it stops meeting the limits.</summary>
+/// <param name="Key">The key under <c>sweep</c>.</param>
+/// <param name="Sets">The swept sets, the lowest value first.</param>
+internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
+{
+    /// <summary>The neighbouring sets that meet the limits, ordered towards a value that breaks one. Empty if no value
+    /// breaks a limit, or none meets them.</summary>
+    public IReadOnlyList<string> Range { get; private init; } = [];
+
+    /// <summary>On each side of the range that has one, the nearest set that is ruled out.</summary>
+    public IReadOnlyList<string> Beyond { get; private init; } = [];
+
+    /// <summary>The ends of the range on those sides.</summary>
+    public IReadOnlyList<string> Thresholds { get; private init; } = [];
+
+    /// <summary>What the thresholds cost.</summary>
+    public IReadOnlyList<Drawback> Costs { get; private init; } = [];
+
+    /// <summary>Adds the sweep and the costs of its thresholds to a result that has one.</summary>
+    public static ScenarioResult AddedTo(ScenarioResult result, JudgedStudy judged)
+    {
+        FactorLevel[] levels = [.. result.Sets.SelectMany(result.LevelsOf)];
+        bool isOfOneNumber = levels.Length > 1
+            && levels.All(level => level is { Kind: FactorKind.Choice, Number: not null })
+            && levels.All(level => level.Factor == levels[0].Factor);
+        if (!isOfOneNumber) return result;
+
+        IEnumerable<string> swept = result.Sets.Where(set => result.LevelsOf(set).Any());
+        ParameterSweep sweep = new(levels[0].Factor, [.. swept.OrderBy(set => result.LevelsOf(set).First().Number)]);
+        if (result.Decision is not { } decision || !swept.Any(BreaksLimit)) return result with { Sweep = sweep };
+
+        sweep = sweep.WithRange(decision, result.Sets[0]);
+        IReadOnlyList<JudgedThere> worlds = judged.WithDefaultMetric().Worlds;
+        Drawback[] costs = [.. sweep.Thresholds.SelectMany(set => CostsOf(set, sweep.ReferenceFor(set, result)))];
+        return result with { Sweep = sweep with { Costs = costs }, Drawbacks = [.. result.Drawbacks.Union(costs)] };
+
+        bool BreaksLimit(string set) => decision.PlaceOf(set).Place >= SetPlace.BreaksLimit
+            && result.Limits.Any(limit => limit.Set == set && limit.State is not LimitState.Met);
+
+        IReadOnlyList<Drawback> CostsOf(string set, string? reference)
+        {
+            if (reference is null) return [];
+            if (reference == judged.Study.Sets[0]) return Drawback.Of(worlds, set, reference);
+            // Secondary metrics are tested only against the first set, so judge the two again.
+            JudgedThere[] both = [.. worlds.Where(there => there.Judged.IndexOf(reference) >= 0)
+                .Select(there => there with { Judged = there.Judged.Among([reference, set]) })];
+            return Drawback.Of(both, set, reference);
+        }
+    }
+
+    /// <summary>The set from which a threshold's costs count: the baseline, unless that is ruled out or is the
+    /// threshold, and then the other end of the range. Null if there is no other.</summary>
+    public string? ReferenceFor(string threshold, ScenarioResult result) =>
+        new[] { result.Sets[0], Range[0], Range[^1] }.FirstOrDefault(set =>
+            set != threshold && result.Decision!.PlaceOf(set).Place < SetPlace.BreaksLimit);
+
+    /// <summary>Finds the range around the baseline or, if that does not meet the limits, around the best value.
+    /// </summary>
+    private ParameterSweep WithRange(Decision decision, string baseline)
+    {
+        string[] meeting = [.. decision.Ranking.Where(one => one.IsEligible).Select(one => one.Set).Intersect(Sets)];
+        if (meeting is []) return this;
+
+        string start = meeting.Contains(baseline) ? baseline : meeting[0];
+        string[] below = [.. Sets.TakeWhile(set => set != start).Reverse()];
+        string[] above = [.. Sets.SkipWhile(set => set != start).Skip(1)];
+        string[] rising = [.. below.TakeWhile(meeting.Contains).Reverse(), start, .. above.TakeWhile(meeting.Contains)];
+        (string End, string? Beyond)[] sides = [(rising[0], FirstRuledOut(below)), (rising[^1], FirstRuledOut(above))];
+        bool isFalling = sides[1].Beyond is null;
+        return this with
+        {
+            Range = isFalling ? [.. Enumerable.Reverse(rising)] : rising,
+            Beyond = [.. sides.Select(side => side.Beyond).OfType<string>()],
+            Thresholds = [.. sides.Where(side => side.Beyond is not null).Select(side => side.End).Distinct()],
+        };
+
+        string? FirstRuledOut(string[] outwards) =>
+            Array.Find(outwards, set => decision.PlaceOf(set).Place >= SetPlace.BreaksLimit);
+    }
+}

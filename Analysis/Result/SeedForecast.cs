@@ -1,0 +1,39 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>What more seeds can do to separate the first set of a decision from its rivals.</summary>
+/// <param name="Rivals">For each rival, the comparisons that <see cref="IsOpen"/> accepts.</param>
+internal sealed record SeedForecast(IReadOnlyList<Contrast[]> Rivals)
+{
+    /// <inheritdoc cref="Decision.SeedsNeeded"/>
+    public int? AtMost => Rivals.Max(Soonest);
+
+    /// <summary>The same for <c>--until-decided</c>, which accepts a significant direction at the margin.</summary>
+    public int? UntilDecided => Rivals.Max(open => Soonest(open.Where(one => !one.IsAtMargin)));
+
+    /// <summary>The comparison that takes longest, of those that should settle a rival. If none should, it is one that
+    /// shows why. Null if nothing is open.</summary>
+    public Contrast? Telling => Rivals.Select(Decisive).OfType<Contrast>().MaxBy(one => one.SeedsToDecide ?? 0);
+
+    /// <summary>Whether more seeds bear on a comparison. Rare halts would need hundreds.</summary>
+    public static bool IsOpen(Contrast aim) =>
+        aim is { Verdict: Claim.Undecided, CannotDiffer: false, IsDueToSlowness: false }
+        && !(aim.Metric == WindowMetrics.Halted.Name && JudgedStudy.IsRare(aim.Higher + aim.Lower, aim.Pairs));
+
+    private static int? Soonest(IEnumerable<Contrast> open) =>
+        open.Min(aim => (int?)Math.Max(aim.Pairs + 1, aim.SeedsNeeded ?? SeedsNeeded.Most));
+
+    /// <summary>One difference separates two sets, whereas equivalence needs every metric.</summary>
+    private static Contrast? Decisive(Contrast[] open)
+    {
+        ILookup<bool, Contrast> isDecidable = open.ToLookup(one => one.SeedsToDecide is not null);
+        return isDecidable[true].Where(PointsToDifference).MinBy(one => one.SeedsToDecide)
+            ?? isDecidable[false].MaxBy(one => (one.IsAboutMargin, one.Size))
+            ?? open.MaxBy(one => one.SeedsToDecide);
+    }
+
+    private static bool PointsToDifference(Contrast one) => Math.Abs(one.MeanDifference ?? 0) > (one.Margin ?? 0);
+}

@@ -1,0 +1,24 @@
+namespace FlowSim.Analysis.Statistics;
+
+/// <summary>The side on which a set lies significantly, whether or not the difference exceeds the margin.</summary>
+internal enum PairedDirection
+{
+    Ahead,
+    Behind,
+}
+
+internal static class PairedDirections
+{
+    /// <summary>The direction in which a verdict ranks a set; null if it ranks neither set.</summary>
+    public static PairedDirection? AsDirection(this Claim verdict)
+    {
+        if (verdict is Claim.Better) return PairedDirection.Ahead;
+        return verdict is Claim.Worse ? PairedDirection.Behind : null;
+    }
+
+    public static Claim AsVerdict(this PairedDirection direction) =>
+        direction is PairedDirection.Ahead ? Claim.Better : Claim.Worse;
+
+    public static PairedDirection Opposite(this PairedDirection direction) =>
+        direction is PairedDirection.Ahead ? PairedDirection.Behind : PairedDirection.Ahead;
+}
