@@ -15,7 +15,8 @@ internal sealed partial class DecisionRule
     {
         if (beats.Contains((set, Incumbent))) return true;
         // The runs of a set that never settled, or did not finish its rollout, do not show that it is any better.
-        return IsIncumbentRuledOut && !unfinished.Contains(set) && !worlds.Any(there => there.Judged.LacksPeriod(set));
+        if (unfinished.Contains(set) || stuck.Contains(set)) return false;
+        return IsIncumbentRuledOut && !worlds.Any(there => there.Judged.LacksPeriod(set));
     }
 
     private static bool IsAheadWithoutLoss(Contrast[] aims) =>

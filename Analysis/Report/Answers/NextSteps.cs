@@ -58,6 +58,7 @@ internal static class NextSteps
     private static (Contrast Told, int? Seeds)? Forecast(ScenarioResult result)
     {
         if (result.Decision is not { Forecast.Telling: { } told } decision || !CanCompare(result)) return null;
+        if (InconclusiveText.Obstacle(result, decision) is not null) return null;
         // So few runs cannot give any verdict, and are no basis for saying that none will.
         if (result.Seeds < decision.FewestSeeds) return (told, Math.Max(told.SeedsToDecide ?? 0, decision.FewestSeeds));
         return (told, told.SeedsToDecide);

@@ -61,7 +61,8 @@ internal sealed class AnswerSentences(RenderedStudy study)
             from sentence in study.Sentences
             from praise in Pattern(@"\S+( \([^)]*\))? (leads|wins|remains|beats|ranks first|is (best|better|ahead))"
                 + @"|\S+( \([^)]*\))? (has (the|a|fewer) |\w+ (in )?significantly)|none (of .*?)?with .*"
-                + "|^For .*:$|trade-off between .*|.* (share the lead|also beats?|also ahead)|^No node diverged with .*")
+                + "|^For .*:$|trade-off between .*|.* (share the lead|also beats?|also ahead)"
+                + "|^No node diverged with .*")
                 .Matches(sentence)
             from sample in data.Samples
             where sample.Words.All(praise.Value.Names)

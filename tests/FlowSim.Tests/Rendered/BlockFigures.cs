@@ -22,7 +22,8 @@ internal sealed class BlockFigures(RenderedStudy study)
     [
         .. study.BlockCells.SelectMany(Comparison),
         .. study.Blocks.Concat(study.DetailBlocks)
-            .SelectMany(block => Headings(block).Concat(Notes(block)).Concat(KindsOfStart(block)).Concat(Margin(block))),
+            .SelectMany(block => Headings(block).Concat(Notes(block)).Concat(KindsOfStart(block))),
+        .. study.Blocks.Concat(study.DetailBlocks).SelectMany(Margin),
     ];
 
     private IEnumerable<string> Comparison(ShownCell cell)
