@@ -12,7 +12,8 @@ namespace FlowSim.Analysis.Metrics;
 internal sealed class RolloutHolds(
     RunSpec spec, IReadOnlyList<RolloutState> rollouts, DivergenceObserver? divergence, Predicate<int> isStopped)
 {
-    private HashSet<string> StuckNames => field ??= divergence is null ? [] : FindStuck(divergence);
+    private HashSet<string> StuckNames => field ??=
+        divergence is null || rollouts.Any(one => one.IsRepairDue) ? [] : FindStuck(divergence);
 
     /// <summary>Whether a rollout is over, because it waits for a node that is stuck for good.</summary>
     public bool HasEnded(int rollout) => rollout < rollouts.Count && WaitsFor(rollouts[rollout], IsStuck);
@@ -26,7 +27,7 @@ internal sealed class RolloutHolds(
     public IEnumerable<HeldRollout> Find(Predicate<int> fallsBehind) =>
         from one in rollouts.Index()
         let state = one.Item
-        where state.Restarted.Count > 0
+        where state.Restarted.Count > 0 && !state.IsRepairDue
         let isOver = state.Next is [] ? state.Restarted.Any(NeverReturns) : HasEnded(one.Index)
         where isOver || (state.Next is not [] && WaitsFor(state, node => IsStuck(node) || fallsBehind(node)))
         let image = spec.Upgrade!.Images[spec.Upgrade.Rollouts[one.Index].Image]
@@ -42,6 +43,9 @@ internal sealed class RolloutHolds(
         return rollout.Next.Count > 0 && rollout.Next.All(step => WeightOf(step.Offline.Where(isLost)) > step.Room);
     }
 
+    private bool HasFaultAfter(SimTime since) => spec.LinkFaults.Select(fault => fault.During)
+        .Concat(spec.NodeFaults.Select(fault => fault.During)).Any(during => during.Until > since);
+
     private UInt128 WeightOf(IEnumerable<int> nodes) =>
         nodes.Aggregate(UInt128.Zero, (sum, node) => sum + spec.Nodes[node].Weight);
 
@@ -50,7 +54,15 @@ internal sealed class RolloutHolds(
     {
         int finalExits = spec.Upgrade!.Operators.RestartsAfterFailure ? 2 : 1;
         ProcessStart[] failed = [.. observer.Starts.Where(start => start.EndedBy is StopCause.Failure)];
-        return [.. observer.Log.Cases.Where(one => one.IsStuck || KeepsExiting(one)).Select(one => one.Node)];
+        return [.. observer.Log.Cases.Where(one => IsStuckOnImage(one) || KeepsExiting(one)).Select(one => one.Node)];
+
+        // A node that runs without progress may only lack what a fault withholds, and would resume after it.
+        bool IsStuckOnImage(DivergenceCase one) => one is { IsStuck: true, Idle.From: var since }
+            && (!RunsSince(one.Node, since) || !HasFaultAfter(since));
+
+        bool RunsSince(string node, SimTime since) =>
+            observer.Starts.LastOrDefault(start => start.Node == node) is { EndedBy: null }
+            && !failed.Any(start => start.Node == node && start.EndedAtSeconds >= since.TotalSeconds);
 
         bool KeepsExiting(DivergenceCase one) => one.Divergence is { RepairedAt: null, At: var since }
             && failed.Count(start => start.Node == one.Node && start.EndedAtSeconds >= since.TotalSeconds)

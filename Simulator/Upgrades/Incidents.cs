@@ -47,6 +47,11 @@ internal sealed class Incidents
     /// <summary>The drain, whose planned stall is not an incident; null for none.</summary>
     public DrainRun? Drain { get; init; }
 
+    /// <summary>Whether operators are still to repair what they noticed. The runbook looks at every stuck node in time.
+    /// </summary>
+    public bool IsRepairDue(SimTime now) =>
+        runbook is null ? Array.Exists(watches, watch => now < watch.OpenUntil) : runbook.IsOpen || count == 0;
+
     public void Begin()
     {
         if (Array.Exists(watches, watch => watch.Plan.When != Alarm.NodeFailure))

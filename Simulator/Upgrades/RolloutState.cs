@@ -8,6 +8,9 @@ internal sealed record RolloutState(IReadOnlyList<int> Restarted, int Planned)
     /// <summary>The index of the unfinished rollout that it must follow; null for none.</summary>
     public int? Follows { get; init; }
 
+    /// <summary>Whether a repair is still to come, which may bring a stuck node back.</summary>
+    public bool IsRepairDue { get; init; }
+
     /// <summary>The nodes that must catch up before its wave can end, once that has no step left.</summary>
     public IReadOnlyList<int> Awaited { get; init; } = [];
 

@@ -44,6 +44,18 @@ public sealed class HeldRolloutTests
         Assert.That(text, Does.Contain("[stuck-nodes]").And.Contain("lengthen the runs"));
     }
 
+    [TestCase("processing: { execute-block: 50ms }",
+        "faults: [ { partition: [ { nodes: [execution-003] }, { role: collection } ], during: 15s..5m } ]", "")]
+    [TestCase(Crashing, "may-halt: false",
+        "recovery: [ { when: node-failure, diagnosis: 7m, steps: [ { act: install, image: fixed } ] } ], ")]
+    public void A_node_that_will_return_ends_no_rollout(string image, string key, string recovery)
+    {
+        string[] script = [.. Script(image, InTurn).Select(line => line.Replace("rollouts:", $"{recovery}rollouts:"))];
+        (int code, string text) = Run(script, Live, key, "duration: 4m");
+        Assert.That(code, Is.EqualTo(1), text);
+        Assert.That(text, Does.Not.Contain("ended at a node"));
+    }
+
     [Test]
     public void A_node_that_falls_further_behind_needs_no_longer_run()
     {
