@@ -8,11 +8,11 @@ internal static class FaultWindows
     /// <summary>Whether a fault is active when a run ends. Nothing then tells it from one without an end.</summary>
     public static bool LastsUntil(this Window during, SimTime end) => during.From < end && end <= during.Until;
 
-    /// <summary>The faults, with equal ones as one wherever their periods overlap or meet.</summary>
+    /// <summary>The faults, with equal ones as one wherever their periods meet.</summary>
     public static NodeFault[] Joined(this IEnumerable<NodeFault> faults) =>
     [
         .. from same in faults.GroupBy(fault => fault with { During = default }, fault => fault.During)
-           from during in Join(same)
+           from during in Join(same, addsUp: same.Key is not (NodeFault.Crash or NodeFault.Pause))
            select same.Key with { During = during },
     ];
 
@@ -20,19 +20,20 @@ internal static class FaultWindows
     public static LinkFault[] Joined(this IEnumerable<LinkFault> faults) =>
     [
         .. from same in faults.GroupBy(fault => fault with { During = default }, fault => fault.During)
-           from during in Join(same)
+           from during in Join(same, addsUp: same.Key is not LinkFault.Cut)
            select same.Key with { During = during },
     ];
 
-    private static List<Window> Join(IEnumerable<Window> periods)
+    /// <param name="addsUp">Whether two such faults at once do more than one, as two delays do. Their overlap is then
+    /// a disturbance of its own.</param>
+    private static List<Window> Join(IEnumerable<Window> periods, bool addsUp)
     {
         List<Window> joined = [];
         foreach (Window next in periods.OrderBy(one => one.From))
         {
-            if (joined is [.., var last] && next.From <= last.Until)
-                joined[^1] = last with { Until = SimTime.Max(last.Until, next.Until) };
-            else
-                joined.Add(next);
+            int place = joined.FindLastIndex(one => addsUp ? next.From == one.Until : next.From <= one.Until);
+            if (place < 0) joined.Add(next);
+            else joined[place] = joined[place] with { Until = SimTime.Max(joined[place].Until, next.Until) };
         }
 
         return joined;

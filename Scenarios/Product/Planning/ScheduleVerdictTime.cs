@@ -67,6 +67,8 @@ internal sealed class ScheduleVerdictTime(PlannedRun run)
         return SimTime.Max(changed, caughtUp) + quiet;
     }
 
+    private static bool IsLasting(Window fault) => fault.Until - fault.From >= TemporaryDisturbances.Lasting;
+
     private static SimDuration Seconds(double seconds) => SimDuration.FromSeconds((long)Math.Ceiling(seconds));
 
     /// <summary>When the last consensus node is back, or new rules activate; null if neither happens.</summary>
@@ -87,7 +89,7 @@ internal sealed class ScheduleVerdictTime(PlannedRun run)
         foreach (Window fault in HeightDelay.FaultsOfConsensus(spec).Distinct())
         {
             // Views count again as soon as a lasting fault has begun.
-            Window during = fault.Until == SimTime.Never ? fault with { Until = fault.From } : fault;
+            Window during = IsLasting(fault) ? fault with { Until = fault.From } : fault;
             yield return (during, (during.Until - during.From).TotalSeconds);
         }
 
@@ -106,11 +108,11 @@ internal sealed class ScheduleVerdictTime(PlannedRun run)
         return (1 - offline) * online + offline * TimeoutsPerOfflineLeader * TimeoutSeconds;
     }
 
-    /// <summary>The share of the consensus weight that faults without an end keep offline.</summary>
+    /// <summary>The share of the consensus weight that lasting faults keep offline.</summary>
     private double OfflineShare()
     {
         NodeFault[] lasting =
-            [.. spec.NodeFaults.Where(fault => fault.Effect.KeepsAway && fault.During.Until == SimTime.Never)];
+            [.. spec.NodeFaults.Where(fault => fault.Effect.KeepsAway && IsLasting(fault.During))];
         var voters = spec.Nodes.Index().Where(node => node.Item.IsParticipant).ToArray();
         return voters.Where(node => lasting.Any(fault => fault.Nodes.Contains(node.Index)))
             .Sum(node => (double)node.Item.Weight) / voters.Sum(node => (double)node.Item.Weight);

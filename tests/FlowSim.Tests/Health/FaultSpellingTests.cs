@@ -51,6 +51,16 @@ public sealed class FaultSpellingTests
         string Written(string periods) => $"{keys}; warmup-views: 5; faults: [ {earlier}{Faults(kind, periods)} ]";
     }
 
+    [Test]
+    public void Equal_delays_that_overlap_add_up()
+    {
+        const string Keys = "duration: 4m; warmup-views: 5; parameters: { hotstuff-min-timeout: 3s }; faults: ";
+        const string Half = "slow-link: { extra: 200ms }", Whole = "slow-link: { extra: 400ms }";
+        Measurement stacked = Run($"{Keys}[ {{ {Half}, during: 10s.. }}, {{ {Half}, during: 10s..220s }} ]");
+        Measurement inTurn = Run($"{Keys}[ {{ {Whole}, during: 10s..220s }}, {{ {Half}, during: 220s.. }} ]");
+        Assert.That((stacked.Digest, Verdict(stacked)), Is.EqualTo((inTurn.Digest, Verdict(inTurn))));
+    }
+
     [TestCase("30s..4m")]
     [TestCase("30s..5m")]
     public void A_node_that_stays_offline_misses_the_bounds_on_the_schedule(string during)

@@ -51,6 +51,14 @@ public sealed class ScheduleLengthTests
     }
 
     [Test]
+    public void A_fault_of_an_hour_is_judged_while_it_lasts()
+    {
+        string[] script =
+            [Script(Timeout, InTurn), "faults: [ { crash: { role: consensus, count: 1 }, during: 0s..61m } ]"];
+        Assert.That(Planned([.. script, Healthy]).End, Is.EqualTo(Planned(script).End));
+    }
+
+    [Test]
     public void The_stored_runs_of_0_10_0_keep_theirs() => Assert.That(
         StoredReading.Of("182990", () => Planned(Script(Timeout, InTurn), Healthy).Id),
         Is.EqualTo(Planned(Script(Timeout, InTurn)).Id));
