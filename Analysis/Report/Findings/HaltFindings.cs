@@ -154,7 +154,8 @@ internal static class HaltFindings
             Detail = FindingText.Details(
                 kind is HaltKind.ExecutionFork && !hasCauses ? $"an execution fork in {Count(halts.Length, "run")}"
                     : kind is HaltKind.SealPoolOverflow ? $"too many candidate seals in {Count(halts.Length, "run")}"
-                    : kind is HaltKind.Recovered ? RecoveryText.Outages(recovery)
+                    : kind is HaltKind.Recovered
+                        ? RecoveryText.Outages(recovery) ?? Repaired(halts.Select(halt => halt.Stall!.Run))
                     : null,
                 EndedByItself(halts),
                 late > 0 ? UpgradeFindings.Late(late) : null,

@@ -1,3 +1,5 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
@@ -30,11 +32,17 @@ internal static class LossClaims
         string[] others = [.. sets.Except(worst)];
         string largest = $"With {Named(result, worst)}, {Loss(result, worst)}";
         if (others is []) return $"{largest}.";
+        string verb = VerbOf(others) == VerbOf(worst) ? "" : $" were {VerbOf(others)}";
         return FormattableString.Invariant(
-            $"{largest}; with {Named(result, others)}, up to {others.Max(MostFailed):N0}.");
+            $"{largest}; with {Named(result, others)}, up to {others.Max(MostFailed):N0}{verb}.");
 
-        long MostFailed(string set) => result.SamplesOf(set).SelectMany(sample => sample.Runs)
-            .Where(LossText.HasLoss).Max(run => run.Health!.Fates!.Failed);
+        long MostFailed(string set) => FatesOf(set).Max(fates => fates.Failed);
+
+        string VerbOf(string[] some) => LossText.Verb(
+            some.SelectMany(FatesOf).Sum(fates => fates.Refused), some.SelectMany(FatesOf).Sum(fates => fates.Lost));
+
+        IEnumerable<TransactionFates> FatesOf(string set) => result.SamplesOf(set).SelectMany(sample => sample.Runs)
+            .Where(LossText.HasLoss).Select(run => run.Health!.Fates!);
     }
 
     private static bool Leads(ScenarioResult result, string set) => result.Decision switch
@@ -48,12 +56,14 @@ internal static class LossClaims
     {
         if (!Losing(result, [set]).Any()) return false;
         if (Leads(result, set) && result.MayLoseMore(set)) return true;
+        // A study of one kind of loss must not hide the other.
+        if (result.PrimaryMetrics.Select(MetricCatalogue.Named).Any(LossMetrics.CountsFailures)) return true;
         return result.Sets.Count == 1 || result.LosesMore(set) || result.Estimates.Any(one =>
             one.Estimate?.Never is not null && one.Set == set && IsQuoted(result, one.Metric));
     }
 
     private static bool IsQuoted(ScenarioResult result, string metric) => result.PrimaryMetrics.Contains(metric)
-        || result.Decides.Contains(Metrics.PeriodMetrics.Plain(metric));
+        || result.Decides.Contains(PeriodMetrics.Plain(metric));
 
     /// <summary>Problems has only the largest count of all sets.</summary>
     private static bool IsInProblems(ScenarioResult result, string[] sets) =>
