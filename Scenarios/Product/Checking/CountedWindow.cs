@@ -1,10 +1,7 @@
 using System.Text.RegularExpressions;
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Faults;
 using FlowSim.Scenarios.Format;
-using FlowSim.Scenarios.Planning;
-using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Checking;
 

@@ -1,6 +1,5 @@
 using System.Text;
 using System.Threading;
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;

@@ -3,7 +3,6 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Network;
 using FlowSim.Scenarios.Reading;
-using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Format;
 

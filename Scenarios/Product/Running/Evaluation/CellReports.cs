@@ -3,7 +3,6 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
-using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Running;
 

@@ -1,9 +1,6 @@
 using System.Security.Cryptography;
-using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Faults;
 using FlowSim.Scenarios.Planning;
-using FlowSim.Scenarios.Records;
 using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Running;

@@ -2,7 +2,6 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
-using FlowSim.Scenarios.Records;
 using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Running;

@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Planning;
-using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Running;
 

@@ -5,7 +5,6 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.HotStuff;
 using FlowSim.Scenarios.Format;
-using FlowSim.Scenarios.Records;
 using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Running;
