@@ -74,7 +74,7 @@ public sealed class PoolKeyTests
 
     private static PlannedRun Edited(string before, string after)
     {
-        Assert.That(Text, Does.Contain(before));
+        Assert.That(Text.Contains(before, StringComparison.Ordinal), $"the scenario lacks {before}");
         return FirstRun(Text.Replace(before, after), Table);
     }
 
