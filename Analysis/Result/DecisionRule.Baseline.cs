@@ -37,6 +37,12 @@ internal sealed partial class DecisionRule
         return [.. ordered];
     }
 
+    private string[] RivalsOfFirst(string[] unbeaten) =>
+        [.. unbeaten.Skip(1).Where(set => !AreEqual(Aims(set, unbeaten[0])))];
+
+    private SeedForecast ForecastForFirst(string[] unbeaten) =>
+        new([.. RivalsOfFirst(unbeaten).Select(set => Array.FindAll(Aims(set, unbeaten[0]), SeedForecast.IsOpen))]);
+
     private BaselineStanding StandingIn(PlacedSet[] ranking, string[] front, string[] eligible)
     {
         // A set that gains on one rival by being slower may gain on the baseline for the same reason.

@@ -108,16 +108,17 @@ internal sealed partial class DecisionRule
         ];
         string[] unbeaten = outcome is not (DecisionOutcome.Winner or DecisionOutcome.Inconclusive) ? []
             : [.. ranking.Select(set => set.Set).Intersect(front)];
-        string[] rivals = [.. unbeaten.Skip(1).Where(set => !AreEqual(Aims(set, unbeaten[0])))];
-        SeedForecast forecast =
-            new([.. rivals.Select(set => Array.FindAll(Aims(set, unbeaten[0]), SeedForecast.IsOpen))]);
+        string[] rivals = RivalsOfFirst(unbeaten);
+        BaselineStanding standing = StandingIn(ranking, front, eligible);
+        // The Answer is about the candidate or else the baseline, so more seeds must settle that set's rivals.
+        string subject = standing.Candidate ?? Incumbent;
         return new Decision(outcome, ranking)
         {
             Best = outcome is DecisionOutcome.Winner ? [.. unbeaten.Except(rivals)] : [],
             NotRuledOut = [.. rivals.Where(set => !IsUnranked(set))],
-            SeedsNeeded = forecast.AtMost,
-            Forecast = forecast,
-            Standing = StandingIn(ranking, front, eligible),
+            SeedsNeeded = ForecastForFirst(unbeaten).AtMost,
+            Forecast = ForecastForFirst([.. unbeaten.OrderBy(set => set != subject)]),
+            Standing = standing,
             AreEquivalent = pairs.Length > 0 && pairs.All(pair => AreEqual(pair.Aims)),
             Contenders = [.. front.Where(set => Aims(set, front[0]) is var versus
                 && (versus.Any(aim => aim.IsGain) || !versus.Any(aim => aim.IsSuspect)))],

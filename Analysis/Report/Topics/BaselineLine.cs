@@ -16,16 +16,23 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Rea
     private bool IsBaselineRuledOut => decision.PlaceOf(standing.Baseline).Place >= SetPlace.BreaksLimit;
 
     /// <summary>The sentences on a set that beats the baseline, or is ahead of it.</summary>
-    public string About(string candidate)
+    /// <param name="explained">The sets whose standing against it the next sentence gives.</param>
+    public string About(string candidate, string[] explained)
     {
         bool beats = standing.Improvers.Contains(candidate);
-        string first = beats ? Beats(candidate) : IsAhead(candidate);
+        string first = beats ? Beats(candidate, explained) : IsAhead(candidate);
         string[] others = [.. (beats ? standing.Improvers.Intersect(leaders) : standing.Ahead).Except([candidate])];
         if (others is []) return first;
         string verb = beats ? (others is [_] ? "also beats" : "also beat")
             : (others is [_] ? "is also ahead of" : "are also ahead of");
         return $"{first} {Others(others)} {verb} {Baseline}{Flaws(others)}.";
     }
+
+    /// <summary>It asks for seeds only if the forecast says that they can decide, as Next does.</summary>
+    public static string WhyOnlyLikely(IEnumerable<Contrast> gains) =>
+        gains.Any(one => one is { IsLikely: true, SeedsToDecide: not null })
+            ? "that needs more seeds"
+            : "not significantly";
 
     /// <summary>What the runs suggest if no set is ahead of the baseline; null for nothing.</summary>
     public string? Tendency()
@@ -34,24 +41,24 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Rea
         if (rivals.Select(GainAndLoss).FirstOrDefault(text => text is not null) is { } mixed) return mixed;
         if (Array.FindAll(rivals, IsLikelyBetter) is [_, ..] likely)
         {
-            return $"{names.Sets(likely)} {(likely is [_] ? "is" : "are")} likely better than {Baseline}, but that "
-                + "needs more seeds.";
+            return $"{names.Sets(likely)} {(likely is [_] ? "is" : "are")} likely better than {Baseline}, but "
+                + $"{WhyOnlyLikely(likely.SelectMany(standing.ContrastsOf))}.";
         }
 
         return standing.Trailing is [] ? null : $"{Baseline} is ahead of {names.Sets(standing.Trailing)}.";
     }
 
-    private string Beats(string set)
+    private string Beats(string set, string[] explained)
     {
         string claim = $"{names.Set(set)} beats {Baseline}"
             + (IsBaselineRuledOut ? ", which is ruled out" : DecisionLine.Proviso(result, standing.ContrastsOf(set)));
-        string? flaw = Flaw(set), rivals = Rivals(set);
+        string? flaw = Flaw(set), rivals = Rivals(set, explained);
         if (rivals is null) return flaw is null ? $"{claim}." : $"{claim}, but {flaw}.";
         return flaw is null ? $"{claim}; it {rivals}." : $"{claim}, but {flaw}. It {rivals}.";
     }
 
     /// <summary>How a set stands against the other leaders, as a predicate; null without any.</summary>
-    private string? Rivals(string set)
+    private string? Rivals(string set, string[] explained)
     {
         // Verdicts need not be transitive, so a set that does not beat the baseline may beat this one.
         if (Array.FindAll(leaders, other => decision.Beats(other, set)) is [_, ..] better)
@@ -60,7 +67,7 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Rea
         [
             ("ahead of", standing.Trailing),
             ("equivalent to", standing.Equivalent),
-            ("not separated from", leaders.Except([set, .. standing.Trailing, .. standing.Equivalent])),
+            ("not separated from", leaders.Except([set, .. standing.Trailing, .. standing.Equivalent, .. explained])),
         ];
         string[] clauses =
             [.. groups.Where(one => one.Sets.Any()).Select(one => $"{one.Relation} {Others([.. one.Sets])}")];

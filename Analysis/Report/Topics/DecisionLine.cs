@@ -62,17 +62,26 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
     private string AboutBaseline()
     {
         BaselineLine line = new(result, decision, names);
-        if (decision.Standing.Candidate is { } candidate)
+        if (decision.Standing.Candidate is not { } candidate)
         {
-            string claim = Scope + line.About(candidate);
-            // The claim has already said what keeps the candidate from beating the baseline.
-            bool isOfRivals = decision.Outcome is not DecisionOutcome.Winner
-                && decision.Leader != decision.Standing.Baseline && decision.Reference != decision.Standing.Baseline;
-            return isOfRivals && Hindrance() is { } hindrance ? $"{claim} {hindrance}." : claim;
+            string opening = Sentence($"no set is shown to beat {names.Set(decision.Standing.Baseline)}");
+            return $"{opening} {line.Tendency() ?? $"{Reason()}."}";
         }
 
-        string opening = Sentence($"no set is shown to beat {names.Set(decision.Standing.Baseline)}");
-        return $"{opening} {line.Tendency() ?? $"{Reason()}."}";
+        if (HindranceAmongRivals() is not { } hindrance) return Scope + line.About(candidate, explained: []);
+        // Two sets with a significant difference must not also be called "not separated".
+        string[] pair = [decision.Leader!, decision.Reference!];
+        bool isExplained = decision.Gains is not [] && pair.Contains(candidate);
+        return $"{Scope}{line.About(candidate, isExplained ? pair : [])} {hindrance}.";
+    }
+
+    /// <summary>The line on the baseline already says what keeps a set from beating that, and which are equivalent.
+    /// </summary>
+    private string? HindranceAmongRivals()
+    {
+        if (decision is { Outcome: DecisionOutcome.Winner } or { Open: [], Gains: [] }) return null;
+        string baseline = decision.Standing.Baseline;
+        return decision.Leader == baseline || decision.Reference == baseline ? null : Hindrance();
     }
 
     private string Equivalents()
@@ -142,7 +151,8 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
     private string Reason()
     {
         if (Hindrance() is { } hindrance) return hindrance;
-        if (Likely() is { } likely) return $"{Ahead(likely, "is likely better than")}, but that needs more seeds";
+        if (Likely() is { } likely)
+            return $"{Ahead(likely, "is likely better than")}, but {BaselineLine.WhyOnlyLikely([likely])}";
         if (Slower() is { } slower) return slower;
         if (decision.Open.All(one => one.IsSmall)) return $"{Pair()} so far differ by less than the equivalence margin";
         return $"{Count(result.Seeds, "seed")} cannot separate {Rivals()}";

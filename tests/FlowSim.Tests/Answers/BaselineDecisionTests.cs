@@ -35,6 +35,23 @@ public sealed class BaselineDecisionTests
     }
 
     [Test]
+    public void Equivalent_leaders_are_not_said_to_be_incomparable()
+    {
+        ScenarioResult result = Result(Steady("today", 3), Steady("a", 2.92), Steady("b", 2.955), Steady("c", 2.956));
+        Assert.That(Answer(result)[0], Does.StartWith("a beats today").And.Not.Contain("can compare"));
+    }
+
+    [Test]
+    public void The_forecast_is_for_the_set_that_opens_the_answer()
+    {
+        Decision decision = Result(Noisy("today", 3, 0.01), Noisy("wide", 2.4, 3), Noisy("wider", 2.3, 4),
+            Noisy("v750", 2.5, 0.01)).Decision!;
+        Assert.That(decision.Standing.Candidate, Is.EqualTo("v750"));
+        Assert.That(decision.Forecast!.Rivals.SelectMany(open => open).Select(one => one.Reference),
+            Is.Not.Empty.And.All.EqualTo("v750"));
+    }
+
+    [Test]
     public void A_set_that_beats_the_baseline_opens_the_answer_although_a_noisy_rival_is_left()
     {
         string[] answer = Answer(Result(Noisy("today", 3, 0.01), Noisy("low-ki", 2.4, 3), Noisy("v750", 2.5, 0.01)));
