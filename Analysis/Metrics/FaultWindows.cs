@@ -19,10 +19,31 @@ internal static class FaultWindows
     /// <inheritdoc cref="Joined(IEnumerable{NodeFault})"/>
     public static LinkFault[] Joined(this IEnumerable<LinkFault> faults) =>
     [
-        .. from same in faults.GroupBy(fault => fault with { During = default }, fault => fault.During)
+        .. from same in InLayers([.. faults]).GroupBy(fault => fault with { During = default }, fault => fault.During)
            from during in Join(same, addsUp: same.Key is not LinkFault.Cut)
            select same.Key with { During = during },
     ];
+
+    /// <summary>Cuts each added delay at the other delays of the same links. So 400 ms and then 200 ms become 200 ms
+    /// that last, and 200 ms more that end, as if they had been written that way.</summary>
+    private static IEnumerable<LinkFault> InLayers(LinkFault[] faults)
+    {
+        foreach (LinkFault fault in faults)
+        {
+            if (fault is not LinkFault.Slow { OnlyAdds: true } slow)
+            {
+                yield return fault;
+                continue;
+            }
+
+            SimDuration[] levels = [.. faults.OfType<LinkFault.Slow>()
+                .Where(other => (other with { During = slow.During, Extra = slow.Extra }) == slow)
+                .Select(other => other.Extra).Where(extra => extra <= slow.Extra).Distinct()
+                .OrderBy(extra => extra.Nanoseconds)];
+            foreach ((SimDuration level, SimDuration below) in levels.Zip(levels.Prepend(SimDuration.Zero)))
+                yield return slow with { Extra = level - below };
+        }
+    }
 
     /// <param name="addsUp">Whether two such faults at once do more than one, as two delays do. Their overlap is then
     /// a disturbance of its own.</param>

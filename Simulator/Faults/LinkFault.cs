@@ -137,9 +137,12 @@ public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receive
 
         internal override string Label => Name;
 
+        /// <summary>Whether it adds a fixed delay, and does not scale the latency.</summary>
+        internal bool OnlyAdds => FactorPerMillion == Unchanged;
+
         private protected override string DescribeDelivery(Func<double, string> percent)
         {
-            if (FactorPerMillion == Unchanged) return Invariant($"take {Extra.TotalSeconds:0.###} s longer");
+            if (OnlyAdds) return Invariant($"take {Extra.TotalSeconds:0.###} s longer");
             string scaled = Invariant($"take {FactorPerMillion / 1e6:0.##} times as long");
             return Extra == SimDuration.Zero ? scaled : Invariant($"{scaled} plus {Extra.TotalSeconds:0.###} s");
         }
