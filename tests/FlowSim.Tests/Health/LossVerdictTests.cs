@@ -27,7 +27,7 @@ public sealed class LossVerdictTests
         ScenarioResult result = Simulated("seeds: 1..8", "decides: [tx-seal-p50:before]",
             $"sets: [ {Slow}, {Lossy}, {{ name: clean }} ]");
         Assert.That(result.Health.Where(one => one.LosesMore).Select(one => one.Set), Is.EqualTo(["lossy"]));
-        Assert.That(result.Answer, Does.Contain(", but lossy loses more transactions."));
+        Assert.That(result.Answer, Does.Contain("lossy also beats slow, but loses more transactions"));
     }
 
     [Test]

@@ -118,7 +118,9 @@ internal sealed class BlockFigures(RenderedStudy study)
 
     private IEnumerable<string> Headings(ResultBlock block) =>
         from cell in ShownCell.In(block)
-        where (cell.InBlock!.Interval + cell.InBlock.ChangeInterval).Any(char.IsDigit)
+        // A single run has no statistic or level of its own, although its paired change can have an interval.
+        let change = data.Result.Number("seeds") > 1 ? cell.InBlock!.ChangeInterval : ""
+        where (cell.InBlock!.Interval + change).Any(char.IsDigit)
         from row in data.EstimatesOf(MetricOf(cell), cells.SamplesOf(cell)[0])
         where !PrintedNumber.In(block.Level).Any(level => level.Is(row.FindNumber("level")))
             || !row.Has("statistic", StatisticOf(block))

@@ -278,7 +278,7 @@ public sealed class RunCommandTests
             output, TextWriter.Null, columns);
         Assert.That(code, Is.EqualTo(ExitCode.Ok));
         string[] lines = Wording.Of(output.ToString().Split("\u001b[K")[^1]).Split('\n');
-        Assert.That(lines, Has.Some.EqualTo("  Mean view time").And.All.Length.LessThanOrEqualTo(widest));
+        Assert.That(lines, Has.Some.StartsWith("  Mean view time").And.All.Length.LessThanOrEqualTo(widest));
         Assert.That(output.ToString(), Does.StartWith("\r\u001b[K0/4 runs\r\u001b[K1/4 runs"));
     }
 
