@@ -52,12 +52,12 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
     public static string Where(ScenarioResult result, FindingScope scope) =>
         MetricFormatter.Under(result.AsSampled(scope).Condition ?? result.Conditions[0], result)
             + result.RareCause switch
-        {
-            null => "",
-            var cause when scope.LostNodes is null => $" {RareCauseText.Where(cause, scope.Stratum)}",
-            { Screening.Strata.Count: > 1 } => $" predicted to lose {scope.LostNodes} execution nodes",
-            _ => "",
-        };
+            {
+                null => "",
+                var cause when scope.LostNodes is null => $" {RareCauseText.Where(cause, scope.Stratum)}",
+                { Screening.Strata.Count: > 1 } => $" predicted to lose {scope.LostNodes} execution nodes",
+                _ => "",
+            };
 
     /// <summary>Joins distinct details; null if there are none.</summary>
     public static Prose? Details(params IEnumerable<Prose?> details) =>

@@ -57,9 +57,9 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
                 + string.Concat(store.Files().Where(one => one.Kind == Stored.Run).Select(one => one.Build)
                     .Except([Build.Hash]).Order(StringComparer.Ordinal)
                     .Select(other => $"; for those of another build, add --program {Build.ShortOf(other)}").Take(1)));
+        // The released tables have no columns for the metrics of the window.
         (long rows, long views) = WriteTables(
             from scenario in known.GroupBy(run => run.Scenario)
-            // The released tables have no columns for the metrics of the window.
             let decided = EvaluationPlan.For(scenario.Key) with { HasWindowMetrics = false }
             from one in new RunCompletion(decided).Stream([.. scenario], Find)
             select one.Measurement with { CompressionFactor = scenario.Key.Compression?.Factor ?? 1 },

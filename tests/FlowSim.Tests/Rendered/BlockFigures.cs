@@ -116,9 +116,10 @@ internal sealed class BlockFigures(RenderedStudy study)
         yield return contrast.Is("isHigherBetter") == low > 0 ? "likely better" : "likely worse";
     }
 
+    /// <remarks>A single run has no statistic or level of its own, although its paired change can have an interval.
+    /// </remarks>
     private IEnumerable<string> Headings(ResultBlock block) =>
         from cell in ShownCell.In(block)
-        // A single run has no statistic or level of its own, although its paired change can have an interval.
         let change = data.Result.Number("seeds") > 1 ? cell.InBlock!.ChangeInterval : ""
         where (cell.InBlock!.Interval + change).Any(char.IsDigit)
         from row in data.EstimatesOf(MetricOf(cell), cells.SamplesOf(cell)[0])
