@@ -12,7 +12,8 @@ const asSentence = text => text.endsWith('.') ? text : `${text}.`;
 /** A block without its intervals and bars. A zero by construction keeps its mark. @param {ResultBlock} block */
 const briefBlock = block => ({
   ...block,
-  rows: block.rows.map(row => ({ ...row, interval: row.interval === '†' ? row.interval : '', bar: null })),
+  rows: block.rows.map(row =>
+    ({ ...row, interval: row.interval === '†' ? row.interval : '', changeInterval: '', bar: null })),
 });
 
 /**
