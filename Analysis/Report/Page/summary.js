@@ -9,9 +9,10 @@ const withoutIntervals = text => text.replace(intervalPattern, '');
 /** @param {string} text */
 const asSentence = text => text.endsWith('.') ? text : `${text}.`;
 
-/** A block without its intervals and bars. A zero by construction keeps its mark. @param {ResultBlock} block */
+/** A block without intervals, margin and bars. A zero by construction keeps its mark. @param {ResultBlock} block */
 const briefBlock = block => ({
   ...block,
+  caption: block.title,
   rows: block.rows.map(row =>
     ({ ...row, interval: row.interval === '†' ? row.interval : '', changeInterval: '', bar: null })),
 });
