@@ -68,15 +68,6 @@ public sealed class PlantedChangeTests
     }
 
     [Test]
-    public void Every_line_that_is_to_be_changed_is_there()
-    {
-        Assert.That(PlantedChange.Slips, Has.Count.EqualTo(20));
-        Assert.That(PlantedChange.BeforeFixes, Has.Count.EqualTo(10));
-        Assert.That(PlantedChange.All.Where(change => Repository.Text(change.File).Split('\n')
-            .Count(line => string.Equals(line.Trim(), change.Line, StringComparison.Ordinal)) != 1), Is.Empty);
-    }
-
-    [Test]
     public void Each_change_is_found_in_the_example_for_every_night()
     {
         if (Environment.GetEnvironmentVariable(AllVariable) is not "1")

@@ -30,11 +30,13 @@ public sealed class OperatorsPageTests
         using Written files = new Written().With("nodes.csv", Nodes);
         using StringWriter output = new();
         using StringWriter error = new();
+        // Comparing the procedures takes most of the time. HaltRiskTests checks the choice on given runs.
+        string[] procedure = Sizes.Of<string[]>(["--procedure", "drain"], full: []);
         int code = CommandLine.Run(["brief", files.PathOf("nodes.csv"), "--to", "0.50.0", "--strategy", "hcu",
             "--window", "2m", "--seeds", "1", "--workers", "1", "--out", files.PathOf("results"),
             "--chunks-affected", "10%", "--emergency-sealing", "off", "--profile", "mainnet-2026",
-            "--height", "1500", "--at", "2999-01-13 14:00", "--call", "Grace", "--announced", "the forum"],
-            output, error);
+            "--height", "1500", "--at", "2999-01-13 14:00", "--call", "Grace", "--announced", "the forum",
+            .. procedure], output, error);
         Assert.That((code, error.ToString()), Is.EqualTo((ExitCode.Ok, "")));
         string[] page = File.ReadAllLines(files.PathOf("results/nodes-hcu/brief.md"));
         Assert.That(page, Has
@@ -49,7 +51,8 @@ public sealed class OperatorsPageTests
         string row = page.Single(line => line.Contains("report a chunk fault", StringComparison.Ordinal));
         Assert.That(row, Does.Contain("Do not roll back the upgrade."));
         string[] evidence = File.ReadAllLines(files.PathOf("results/nodes-hcu/brief-evidence.md"));
-        Assert.That(evidence, Has.One.Contains("drain (this plan)").And.One.Match(
+        Assert.That(evidence, Has.One.Contains(Sizes.Of("'drain' was set with", full: "drain (this plan)")));
+        Assert.That(evidence, Has.One.Match(
             @"If verification-3, 4 and 5 miss this upgrade too((?!\. If ).)* sealed without verification"));
         Assert.That(output.ToString(), Does.Not.Contain("to fill in").And.Contain(Headlines.DrainTrade));
         Assert.That(evidence,

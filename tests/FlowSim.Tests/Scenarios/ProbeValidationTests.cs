@@ -85,7 +85,8 @@ public sealed class ProbeValidationTests
     [Long]
     public void Mainnet_has_faster_seals_and_a_shorter_tail_to_execution_in_every_month()
     {
-        Measurement[] runs = [.. Plan.Of(ScenarioFile.Of("probe", MainnetProbe)).Select(run =>
+        IEnumerable<PlannedRun> planned = Plan.Of(ScenarioFile.Of("probe", MainnetProbe)).Take(Sizes.Of(1, full: 2));
+        Measurement[] runs = [.. planned.Select(run =>
         {
             var observer = new RunObserver(run.Key, run.Spec, 30);
             return observer.Measure(Simulation.Run(run.Spec, [observer]));

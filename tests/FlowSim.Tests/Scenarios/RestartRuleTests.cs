@@ -13,6 +13,10 @@ public sealed class RestartRuleTests
         from minutes in (int[])[10, 30]
         select new TestCaseData(list, strategy, minutes)).Take(Sizes.Of(1, full: 120));
 
+    /// <summary>A protocol version has the rolling schedule, and an activation too.</summary>
+    private static string[] BugStrategies =>
+        Sizes.Of<string[]>(["protocol-version"], full: ["protocol-version", "rolling"]);
+
     private static IEnumerable<int> LocalLists => Enumerable.Range(1, Sizes.Of(1, full: 10));
 
     /// <summary>The first list has each role's minimum, and every tenth has three clusters.</summary>
@@ -109,7 +113,7 @@ public sealed class RestartRuleTests
         }
     }
 
-    [TestCase("rolling"), TestCase("protocol-version"), Long]
+    [TestCaseSource(nameof(BugStrategies)), Long]
     public void A_bug_stops_the_rollout_before_any_activation_and_is_repaired(string strategy)
     {
         using RunbookFleet fleet = new(strategy, 10, [1, 1, 3, 3, 1], edit: Upgraded("co|access"));

@@ -45,9 +45,10 @@ public sealed class RunLengthTests
     [Long]
     public void A_chain_that_stands_still_for_good_does_not(string fault, double atMostSeconds)
     {
-        using Tiny tiny = new(With(fault, "hotstuff-min-timeout: 1045ms"));
+        int seeds = Sizes.Of(1, full: 2);
+        using Tiny tiny = new(With(fault, "hotstuff-min-timeout: 1045ms").Replace("1..2", $"1..{seeds}"));
         int code = tiny.Run().Code;
-        Assert.That(tiny.Problems(), Is.EqualTo(new[] { ("halt", "one", 2, 2) }));
+        Assert.That(tiny.Problems(), Is.EqualTo(new[] { ("halt", "one", seeds, seeds) }));
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
         Assert.That(HighestViews(tiny), Is.All.LessThan(31));
         Assert.That(Records(tiny).Select(run => run.EndedAtNanoseconds / 1e9), Is.All.LessThan(atMostSeconds));

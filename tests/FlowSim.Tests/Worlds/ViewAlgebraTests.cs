@@ -8,6 +8,9 @@ public sealed class ViewAlgebraTests
 {
     private const int Seeds = 6;
 
+    private static readonly int[] OfflineCounts = Sizes.Of<int[]>([0, 14, 31], full: [0, 5, 9, 14, 19, 31]);
+    private static readonly int[] CountsWithGrowth = Sizes.Of<int[]>([14], full: [14, 19]);
+
     [TestCase(0)]
     [TestCase(5)]
     [TestCase(9)]
@@ -21,12 +24,7 @@ public sealed class ViewAlgebraTests
         Assert.That(world.Lost.Any(), Is.EqualTo(offline > 0));
     }
 
-    [TestCase(0)]
-    [TestCase(5)]
-    [TestCase(9)]
-    [TestCase(14)]
-    [TestCase(19)]
-    [TestCase(31)]
+    [TestCaseSource(nameof(OfflineCounts))]
     [Long]
     public void View_time_block_rate_and_finality_are_those_of_the_closed_forms(int offline)
     {
@@ -49,8 +47,7 @@ public sealed class ViewAlgebraTests
     /// A finding, not a target: with flow-go's growing timeouts failed views are dearer than the form says, a little
     /// with 14 of 94 off, visibly with 19, and without bound with 31, where views end by TC more often than by QC.
     /// </summary>
-    [TestCase(14)]
-    [TestCase(19)]
+    [TestCaseSource(nameof(CountsWithGrowth))]
     [Long]
     public void With_growth_on_views_are_dearer_than_the_closed_form(int offline)
     {

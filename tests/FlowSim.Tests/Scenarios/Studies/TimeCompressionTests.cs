@@ -86,7 +86,7 @@ public sealed class TimeCompressionTests
     public void A_study_warns_if_all_restores_precede_activation(string window, bool warns)
     {
         string study = Text("strategies: hcu, rollout: { waves: 1, over: 1d }, restores: { every: 1d, backup-age: 1d }",
-            LightLoad, window);
+            Sizes.Of("pipeline: { workload: { rate: 0 } }", full: LightLoad), window);
         Assert.That(DivergenceText.LacksLateRestores(Simulate.Yaml(study).Scenarios[0].Divergence!), Is.EqualTo(warns));
     }
 
