@@ -7,11 +7,15 @@ namespace FlowSim.Analysis.Report.Page;
 /// counts down from -1, the base case, and has shapes that no set has.</param>
 internal sealed record Series(string Name, int Colour)
 {
-    /// <summary>A set. The arms along one line of a study's sweep share their marker.</summary>
-    public static Series OfSet(ScenarioResult result, string set, string name)
+    /// <summary>A set, with a number that no other set has.</summary>
+    public static Series OfSet(ScenarioResult result, string set, string name) =>
+        new(name, SetOverview.IndexIn(result.Sets, set));
+
+    /// <summary>The line of a study's sweep that a set is on, for a chart that has each line only once.</summary>
+    public static Series OfLine(ScenarioResult result, string set, string name)
     {
         StudyArm? arm = result.Arms.FirstOrDefault(one => one.Set == set);
-        if (arm is not { Factors.Count: > 0 }) return new Series(name, SetOverview.IndexIn(result.Sets, set));
+        if (arm is not { Factors.Count: > 0 }) return OfSet(result, set, name);
         IEnumerable<string> lines = result.Arms.Select(one => one.Series).Distinct();
         return new Series(name, 1 + SetOverview.IndexIn(lines, arm.Series));
     }

@@ -56,7 +56,7 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
     {
         string first = arms.First(arm => arm.Series == name).Set;
         if (!IsInFlowGo(name)) name = (name + ArmLabels.NotInFlowGo).Trim();
-        return result.Arms.Count > 0 ? Series.OfSet(result, first, name) : Series.OfOther(result, name, line);
+        return result.Arms.Count > 0 ? Series.OfLine(result, first, name) : Series.OfOther(result, name, line);
     }
 
     private bool IsInFlowGo(string line) => arms.Any(arm => arm.IsInFlowGo && arm.Series == line);

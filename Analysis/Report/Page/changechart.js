@@ -11,7 +11,7 @@
  * @param {Scenario} scenario
  */
 kinds.changechart = (panel, scenario) => {
-  const left = 62, right = 14, gap = 16, lowest = 130, stripHeight = 96, mostCurves = 6;
+  const left = 62, right = 14, gap = 16, lowest = 130, stripHeight = 96, mostCurves = 15;
 
   /**
    * A line that breaks where nothing completed. A lone point is a short dash.
@@ -59,8 +59,8 @@ kinds.changechart = (panel, scenario) => {
     const names = panel.conditions.map(one => one.name), chosen = Math.max(0, names.indexOf(scenario.state.change));
     const { name, steps, facets } = panel.conditions[chosen], curves = facets.flatMap(facet => facet.curves);
     const all = [...new Map(curves.map(one => [one.set, one])).values()], labels = all.map(one => one.series.name);
-    // Sets that share a colour, or are too many, are shown one at a time.
-    const isCrowded = all.length > Math.min(mostCurves, new Set(all.map(one => one.series.colour)).size);
+    // With more sets, the legend would take the lines' room, so they are shown one at a time.
+    const isCrowded = all.length > mostCurves;
     const single = Math.max(0, labels.indexOf(scenario.state.changeSet)), shown = isCrowded ? [all[single]] : all;
     const room = roomIn(host, selector('Condition', names, chosen, at => { scenario.state.change = names[at]; }),
       ...isCrowded ? [selector('Set', labels, single, at => { scenario.state.changeSet = labels[at]; })] : []);

@@ -70,9 +70,19 @@ const badgeOf = ({ text, tone, rank = text, problems = '' }) => [
   element('span', { class: toneOf(tone) || 'soft' }, rank), rank && problems ? '; ' : '',
   ...problems ? [element('span', { class: 'bad' }, problems)] : []];
 
-/** Anything but a set has a negative number, and the colours that sets get last. @param {number} colour */
-const colourClass = colour => colour < 0 ? ['base-case', 'set-4', 'set-5', 'set-6', 'set-7', 'set-3'][(-colour - 1) % 6]
-  : `set-${colour === 0 ? 0 : 1 + (colour - 1) % 7}`;
+/** The colours of the sets after the baseline, and those of all else, which are the ones that sets get last. */
+const setColours = ['set-1', 'set-2', 'set-3', 'set-4', 'set-5', 'set-6', 'set-7'],
+  otherColours = ['base-case', 'set-4', 'set-5', 'set-6', 'set-7', 'set-3'];
+
+/** The lines' patterns, one for each time that the colours are used up. */
+const linePatterns = ['', ' dashed', ' dotted', ' dash-dotted', ' long-dashed'];
+
+/** The classes of a series. Anything but a set has a negative number. @param {number} colour */
+const colourClass = colour => {
+  if (colour === 0) return 'set-0';
+  const colours = colour < 0 ? otherColours : setColours, index = Math.abs(colour) - 1;
+  return colours[index % colours.length] + linePatterns[Math.floor(index / colours.length) % linePatterns.length];
+};
 
 /**
  * The class that gives a set the same colour in every chart.
