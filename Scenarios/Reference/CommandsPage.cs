@@ -20,14 +20,16 @@ internal static class CommandsPage
                from verb in heading.In(root)
                select (IReadOnlyList<string>)[heading.Title, $"`{verb.Name}`", CommandGuide.SummaryOf(verb)],
         ]);
-        foreach (Command verb in CommandGuide.Groups.SelectMany(group => group.In(root))) Write(page, verb);
+        SharedRows options = new(page, "Shared options", fewestUses: 2);
+        options.Section("option", "Each command below lists those that it takes.");
+        foreach (Command verb in CommandGuide.Groups.SelectMany(group => group.In(root))) Write(page, options, verb);
         page.Heading("Exit codes");
         page.Table(["code", "meaning"], ExitCode.All.Select(IReadOnlyList<string> (code) =>
             [code.Code.ToString(CultureInfo.InvariantCulture), code.Meaning]));
         return page.ToString();
     }
 
-    private static void Write(Page page, Command verb)
+    private static void Write(Page page, SharedRows shared, Command verb)
     {
         page.Heading(string.Join(' ', ["flowsim", verb.Name, .. verb.Arguments.Select(argument => argument.Name)]));
         page.Line($"{CommandGuide.SummaryOf(verb)}\n{CommandGuide.DetailsOf(verb)}");
@@ -37,7 +39,7 @@ internal static class CommandsPage
         page.Line($"```sh\n{string.Join('\n', CommandGuide.ExamplesOf(verb))}\n```");
         Option[] options = [.. verb.Options.Where(option => option is not HelpOption)];
         if (options.Length == 0) return;
-        page.Table(["option", "meaning"], options.Select(IReadOnlyList<string> (option) =>
-            [$"`{option.Name}{(option.ValueType == typeof(bool) ? "" : " …")}`", CommandGuide.TextOf(option)]));
+        shared.Table("option", options.Select(option =>
+            (option.ValueType == typeof(bool) ? option.Name : $"{option.Name} …", CommandGuide.TextOf(option))));
     }
 }

@@ -23,6 +23,8 @@ internal static class FilesPage
             [`not-stored`](../compatibility.md#open-an-earlier-releases-results). See also
             [Use the data](../read-results.md#use-the-data).
             """);
+        SharedRows shared = new(page, "Shared columns", fewestUses: 5);
+        shared.Section("column or field", "These mean the same in every table that links here.");
         Write(AllRunsCsv.File, """
             The table to use: one row per run, under every condition and model variant. All numbers are plain, in
             seconds and in shares from 0 to 1. A column that is empty in every row is left out, so select columns by
@@ -160,18 +162,18 @@ internal static class FilesPage
         // A field that is no part of the C# API is an internal property with a description.
         void Fields([DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicProperties
             | DynamicallyAccessedMemberTypes.NonPublicProperties)] Type of) =>
-            page.Table(["field", "meaning"], of
+            shared.Table("field", of
             .GetProperties(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
             .Where(field => field.GetMethod!.IsPublic || field.IsDefined(typeof(DescriptionAttribute)))
-            .Select(IReadOnlyList<string> (field) => [$"`{JsonNamingPolicy.CamelCase.ConvertName(field.Name)}`",
-                field.GetCustomAttribute<DescriptionAttribute>()!.Description]));
+            .Select(field => (JsonNamingPolicy.CamelCase.ConvertName(field.Name),
+                field.GetCustomAttribute<DescriptionAttribute>()!.Description)));
 
         void Write<TRow>(string file, string lines, IReadOnlyList<Column<TRow>> columns)
         {
             page.Heading(file);
             page.Line(lines);
-            page.Table(["column", "meaning"], columns.Where(column => column.Meaning.Length > 0)
-                .Select(IReadOnlyList<string> (column) => [$"`{column.Name}`", column.Meaning]));
+            shared.Table("column",
+                columns.Where(column => column.Meaning.Length > 0).Select(column => (column.Name, column.Meaning)));
         }
     }
 }

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Report;
 
 namespace FlowSim.Scenarios.Reference;
 
@@ -13,25 +14,61 @@ internal static partial class MetricFamilies
     private static readonly Dictionary<RejoinClass, MetricDefinition> Starts =
         Enum.GetValues<RejoinClass>().ToDictionary(of => of, of => new ClassMetrics(of).Starts);
 
+    private static readonly Dictionary<Unfinished, string> UnfinishedWords = new()
+    {
+        [Unfinished.UpToTheEnd] = "counted",
+        [Unfinished.Overdue] = "overdue",
+        [Unfinished.Longer] = "censored",
+        [Unfinished.Failed] = "failed",
+    };
+
+    /// <summary>The word for each treatment of unfinished work, and its meaning.</summary>
+    public static IEnumerable<string[]> UnfinishedRows =>
+        UnfinishedWords.Select(string[] (word) => [word.Value, word.Key.Text]);
+
     /// <summary>The name and meaning of each class of process starts that has metrics.</summary>
     public static IEnumerable<string[]> Classes => Enum.GetValues<RejoinClass>()
         .Where(of => of is not RejoinClass.First)
         .Select(string[] (of) => [$"`{ClassMetrics.NameOf(of)}`", Starts[of].Meaning]);
 
-    /// <summary>One row per family, and per other metric. Metrics share a row only if all its cells hold for each.
+    /// <summary>One row per family, and per other metric.</summary>
+    public static IEnumerable<string[]> Rows(IEnumerable<MetricDefinition> metrics) =>
+        metrics.GroupBy(FamilyOf).Select(family => RowOf([.. family]));
+
+    /// <summary>The cells that must hold for every member. Percentiles may have their own margins and remarks.
     /// </summary>
-    public static IEnumerable<string[]> Rows(IEnumerable<MetricDefinition> metrics) => metrics
-        .GroupBy(metric => string.Join('|', Row(PatternOf(metric).Name, PatternOf(metric))))
-        .Select(family => RowOf([.. family]));
+    private static string FamilyOf(MetricDefinition metric)
+    {
+        MetricDefinition pattern = PatternOf(metric);
+        if (!IsPercentile(metric)) return string.Join('|', Row(pattern.Name, pattern));
+        string definition = FirstClause().Match(pattern.Meaning).Value;
+        return string.Join('|', Row(pattern.Name, pattern with { Meaning = definition }, margins: ""));
+    }
 
     private static string[] RowOf(MetricDefinition[] family)
     {
         if (family is [var only]) return Row(NameOf(only), only);
+        if (IsPercentile(family[0])) return PercentileRow(family);
         MetricDefinition pattern = PatternOf(family[0]);
-        if (IsPercentile(family[0])) return Row(string.Join(", ", family.Select(NameOf)), pattern);
         if (!IsOfMessageKind(family[0])) return Row(NameOf(pattern), pattern);
         string kinds = string.Join(", ", family.Select(metric => $"`{KindOf(metric)}`"));
         return Row(NameOf(pattern), pattern with { Meaning = $"{pattern.Meaning} The kinds are {kinds}." });
+    }
+
+    /// <summary>The shortest definition in the family, and then what each percentile adds to it.</summary>
+    private static string[] PercentileRow(MetricDefinition[] family)
+    {
+        MetricDefinition common = family.Select(PatternOf).MinBy(pattern => pattern.Meaning.Length)!;
+        IEnumerable<string> remarks =
+            from metric in family
+            let own = PatternOf(metric).Meaning
+            where own != common.Meaning
+            let added = own.Replace(common.Meaning.TrimEnd('.'), "").TrimStart('.', ':', ' ')
+            select $" For {PercentileOf(metric)}: {char.ToLowerInvariant(added[0])}{added[1..]}";
+        string? margins = family.DistinctBy(MarginOf).Count() == 1 ? null
+            : string.Join("; ", family.Select(metric => $"{PercentileOf(metric)} {MarginOf(metric)}"));
+        return Row(string.Join(", ", family.Select(NameOf)),
+            common with { Meaning = common.Meaning + string.Concat(remarks) }, margins);
     }
 
     /// <summary>A definition without what sets it apart in its family.</summary>
@@ -74,17 +111,25 @@ internal static partial class MetricFamilies
     private static string NameOf(MetricDefinition metric) =>
         metric.IsHeadline ? $"**`{metric.Name}`**" : $"`{metric.Name}`";
 
-    private static string[] Row(string names, MetricDefinition metric) =>
+    private static string PercentileOf(MetricDefinition metric) => PercentileName().Match(metric.Name).Value[1..];
+
+    private static string MarginOf(MetricDefinition metric) =>
+        $"{metric.Criterion.Margin.Text(metric.Unit)} ({metric.Criterion.Why})";
+
+    private static string[] Row(string names, MetricDefinition metric, string? margins = null) =>
     [
         names, metric.Unit, metric.Meaning,
-        metric.Unfinished == Unfinished.Nothing ? "" : metric.Unfinished.Text, metric.Criterion.Direction,
-        $"{metric.Criterion.Margin.Text(metric.Unit)}: {metric.Criterion.Why}",
-        metric.FlowGo is { } flowGo ? $"`{flowGo}`" : "",
+        metric.Unfinished == Unfinished.Nothing ? "" : UnfinishedWords[metric.Unfinished],
+        metric.Criterion.Good is Good.Zero ? "nearer 0" : Strings.NameOf(metric.Criterion.Good),
+        margins ?? MarginOf(metric), metric.FlowGo is { } flowGo ? $"`{flowGo}`" : "",
     ];
+
+    [GeneratedRegex("^[^.:]*")]
+    private static partial Regex FirstClause();
 
     [GeneratedRegex("-p[0-9]+$")]
     private static partial Regex PercentileName();
 
-    [GeneratedRegex("^(?:Median(?: of the)?|[0-9]+th percentile of the) ")]
+    [GeneratedRegex("^(?:Median(?: of the)?|[0-9]+(?:st|th) percentile of the) ")]
     private static partial Regex PercentileWords();
 }

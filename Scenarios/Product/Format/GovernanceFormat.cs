@@ -48,8 +48,8 @@ public static class GovernanceFormat
 
     internal static readonly Field<bool> AfterRollouts = new("after-rollouts", Applies.WithRollouts, Scalars.Truth,
         "Whether a 'protocol-version' or 'execution-version' also waits until all rollouts have finished, and their "
-        + "gates pass once more. It is never sent if a rollout is stopped, or if a later one returns its nodes to an "
-        + "earlier image. The view does not move, so leave room for a slow rollout. Default false.");
+        + "gates pass once more. It is never sent if a rollout is stopped, or if a later one rolls its nodes back to "
+        + "an earlier image. The view does not move, so leave room for a slow rollout. Default false.");
 
     private static readonly Field<WrittenChoice> Eject = new("eject", Applies.Always, ChoiceFormat.Section,
         "Ejects nodes, with one service event per node.");

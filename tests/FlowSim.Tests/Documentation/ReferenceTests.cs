@@ -29,6 +29,35 @@ public sealed class ReferenceTests
             Has.Member("`CLASS-manifest`").And.Member("`messages-KIND`").And.Some.Match("tx-seal-p10.*tx-seal-p99"));
     }
 
+    [Test]
+    public void Percentiles_that_share_a_row_keep_their_own_margins_and_remarks()
+    {
+        string[] row = MetricFamilies.Rows([FinalityTimes.P50, FinalityTimes.P99]).Single();
+        Assert.That(row, Has.One.EndsWith(" For p99: censored at 120 s.")
+            .And.One.Match(@"^p50 ±0.02 s \(.+\); p99 ±0.05 s \(.+\)$"));
+    }
+
+    [Test]
+    public void A_repeated_remark_is_a_footnote_and_a_definition_is_not()
+    {
+        const string Definition = "Counts the blocks of a run.", Remark = "It covers the whole run.";
+        string rows = string.Concat(Enumerable.Repeat($"| a | {Definition} {Remark} Not always. |\n", 3));
+        Assert.That(Footnotes.AddTo(rows), Is.EqualTo(rows.Replace($" {Remark}", "[^1]") + $"[^1]: {Remark}\n"));
+    }
+
+    [Test]
+    public void Shared_columns_keep_their_place_and_another_meaning_is_not_shared()
+    {
+        FlowSim.Scenarios.Reference.Page page = new("Title", "Text.");
+        SharedRows shared = new(page, "All", fewestUses: 2);
+        shared.Section("column", "Text.");
+        shared.Table("column", [("a", "A."), ("b", "B."), ("c", "C.")]);
+        shared.Table("column", [("a", "A."), ("c", "Other."), ("b", "B.")]);
+        Assert.That(page.ToString(), Does.Contain("| `a` | A. |\n| `b` | B. |\n\n")
+            .And.Contain("| `a`, `b` | [Shared](#all) |\n| `c` | C. |\n")
+            .And.Contain("| `a` | [Shared](#all) |\n| `c` | Other. |\n| `b` | [Shared](#all) |\n"));
+    }
+
     private static IEnumerable<string> NamesIn(string[] row) => Quoted(row[0]).SelectMany(name => name.Split('-') switch
     {
         ["CLASS", var count] => MetricFamilies.Classes.SelectMany(one => Quoted(one[0])).Select(of => $"{of}-{count}"),

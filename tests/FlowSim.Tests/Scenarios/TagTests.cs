@@ -51,8 +51,8 @@ public sealed class TagTests
     public void Every_command_that_takes_a_scenario_takes_a_tag()
     {
         string[] commands = [.. Tidy.Repository.Text("docs/reference/commands.md").Split("\n## ")
-            .Where(text => text.Contains("| `--scenario"))];
-        Assert.That(commands, Has.Length.GreaterThan(10).And.All.Contains("| `--tag"));
+            .Where(text => text.Contains("`--scenario …`"))];
+        Assert.That(commands, Has.Length.GreaterThan(10).And.All.Contains("`--tag …`"));
     }
 
     private static string Entry(string name, string tags, int nodes) => FormattableString.Invariant($$"""

@@ -1,0 +1,49 @@
+namespace FlowSim.Scenarios.Reference;
+
+/// <summary>Names the types of values that many keys share, so that the key reference describes each once.</summary>
+/// <param name="values">The descriptions of all keys' values.</param>
+internal sealed class KeyTypes(IReadOnlyList<string> values)
+{
+    public const string Heading = "Types";
+
+    /// <summary>How the description of each type begins. The rest, with any limits, comes from the format.</summary>
+    private static readonly (string Name, string Start)[] Starts =
+    [
+        ("name", "a name such as"),
+        ("role", "collection | consensus"),
+        ("percentage", "a percentage such as"),
+        ("share", "a share such as"),
+        ("size", "a size such as"),
+        ("period", "a period such as"),
+        ("blocks", "a number of blocks, or"),
+        ("bound", "a number in the metric's unit"),
+        ("short time", "a duration such as 5ms, or one of"),
+        ("long time", "a duration such as 5m, or one of"),
+        ("factor or short time", "a factor such as"),
+    ];
+
+    private readonly (string Name, string Description)[] types =
+        [.. Starts.Select(type => (type.Name, Shortest(values, type.Start)))];
+
+    public IEnumerable<string[]> Rows => types.Select(string[] (type) => [type.Name, type.Description]);
+
+    /// <summary>A link to the value's type if it has a name, or else its description in short.</summary>
+    public string Shortened(string value)
+    {
+        foreach ((string name, string description) in types)
+        {
+            if (value == description) return $"[{name}]({Page.Anchor(Heading)})";
+        }
+
+        return value.Split(", ", 2) switch
+        {
+            ["a whole number", var limits] => $"integer, {limits}",
+            ["a number", var limits] => $"number, {limits}",
+            ["a duration", var limits] => $"duration, {limits}",
+            _ => value,
+        };
+    }
+
+    private static string Shortest(IEnumerable<string> descriptions, string start) => descriptions
+        .Where(text => text.StartsWith(start, StringComparison.Ordinal)).OrderBy(text => text.Length).First();
+}

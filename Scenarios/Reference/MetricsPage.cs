@@ -1,0 +1,70 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+
+namespace FlowSim.Scenarios.Reference;
+
+/// <summary>The reference page of metrics and their comparison criteria.</summary>
+internal static class MetricsPage
+{
+    public static string Text()
+    {
+        Page page = new("Metrics", """
+            The metrics of a run. Use these names in `expect`, `margins` and `compare --metrics`; they are also the
+            columns of `all-runs.csv`. The terminal shows the metrics in **bold**; the files have all of them.
+            Capitals in a name are a placeholder: `CLASS-exposed` stands for names such as `restored-backup-exposed`.
+
+            Two sets are equivalent in a metric if they differ by less than its *equivalence margin*. A percentage is
+            relative to the baseline set's median (for a count of failures, its mean), and `margins` overrides the
+            default. The margin's reason follows it, or is in a footnote. If neither higher nor lower is better,
+            `compare` says `differs` instead of `better` or `worse`. The last column names the corresponding Prometheus
+            metric of flow-go.
+            """);
+        page.Line("The column `unfinished` says how a metric treats work that is still under way when the run ends:");
+        page.Table(["unfinished", "such work is"], MetricFamilies.UnfinishedRows);
+        List<MetricDefinition> others = [.. MetricCatalogue.Known.Except(RateMetrics.All)];
+        foreach ((string heading, IReadOnlyList<MetricDefinition> metrics) in Groups)
+        {
+            Write(page, heading, metrics);
+            others.RemoveAll(metrics.Contains);
+        }
+
+        page.Line("For the rate per case of another role, put the role first, as in "
+            + "`verification-diverged-per-rejoin`. For restarts, restores, copies and joins by "
+            + "[image and state](../divergence.md#image-and-state), append these, as in "
+            + "`diverged-per-restore-new-image-old-state`. Without an activation, append only the image.");
+        if (others.Count > 0) Write(page, "Others", others);
+        Write(page, "Periods", [PeriodMetrics.RecoveryLength]);
+        page.Line("Every quantile of a latency also has a value in each [period](../statistics.md#periods). Append "
+            + "`:before`, `:during`, `:recovery` or `:after` to its name, as in `wait-to-finality-p99:after`.");
+        page.Heading("Classes of starts");
+        page.Table(["`CLASS` in a metric's name", "meaning"], MetricFamilies.Classes);
+        return page.ToString();
+    }
+
+    private static readonly (string Heading, IReadOnlyList<MetricDefinition> Metrics)[] Groups =
+    [
+        ("Health", About(MetricTopic.Health)),
+        ("Transaction latency", About(MetricTopic.Latency)),
+        ("Consensus", About(MetricTopic.Consensus)),
+        ("Transactions, execution and seals", About(MetricTopic.Pipeline)),
+        ("Load and lost transactions", About(MetricTopic.Load)),
+        ("Epochs and membership", About(MetricTopic.Epochs)),
+        ("Upgrades", About(MetricTopic.Upgrades)),
+        ("Recovery", About(MetricTopic.Recovery)),
+        ("Halt risk", About(MetricTopic.HaltRisk)),
+        ("Upgrade studies: means within the divergence window, in arms.csv", WindowMetrics.All),
+        ("Exposure and risk: in every answer on an upgrade, and compared if the scenario names them",
+            ExposureMetrics.All),
+        ("Divergence rates: pooled over runs, and compared if the scenario names them", RateMetrics.Listed),
+    ];
+
+    private static MetricDefinition[] About(MetricTopic topic) =>
+        [.. MetricTable.Entries.Where(entry => entry.Topic == topic).SelectMany(entry => entry.Metrics)];
+
+    private static void Write(Page page, string heading, IEnumerable<MetricDefinition> metrics)
+    {
+        page.Heading(heading);
+        page.Table(["metric", "unit", "meaning", "unfinished", "better", "equivalence margin", "in flow-go"],
+            MetricFamilies.Rows(metrics));
+    }
+}

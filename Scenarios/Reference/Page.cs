@@ -1,0 +1,46 @@
+using FlowSim.Analysis.Report;
+
+namespace FlowSim.Scenarios.Reference;
+
+/// <summary>A Markdown page builder.</summary>
+internal sealed class Page
+{
+    private readonly List<Func<string>> blocks =
+        [() => "<!-- Written by `flowsim docs` from the definitions in the code. Do not edit. -->\n"];
+
+    /// <summary>Starts a page with a do-not-edit notice.</summary>
+    public Page(string title, string introduction)
+    {
+        Line($"# {title}");
+        Line(introduction);
+    }
+
+    public override string ToString() => string.Concat(blocks.Select(block => block()));
+
+    /// <summary>GitHub's anchor for a heading.</summary>
+    public static string Anchor(string heading) => "#" + string.Concat(heading.ToLowerInvariant()
+        .Where(c => char.IsAsciiLetterOrDigit(c) || c is ' ' or '-' or '_').Select(c => c == ' ' ? '-' : c));
+
+    public void Heading(string heading) => Line($"## {heading}");
+
+    /// <summary>Appends a paragraph.</summary>
+    public void Line(string paragraph) => blocks.Add(() => $"{paragraph}\n\n");
+
+    /// <summary>Appends a table, escaping the cells.</summary>
+    public void Table(IReadOnlyList<string> heads, IEnumerable<IReadOnlyList<string>> rows)
+    {
+        string text = TableText(heads, rows);
+        blocks.Add(() => text);
+    }
+
+    /// <summary>Appends a table whose rows are known only when the page is complete.</summary>
+    public void DeferredTable(IReadOnlyList<string> heads, Func<IEnumerable<IReadOnlyList<string>>> rows) =>
+        blocks.Add(() => TableText(heads, rows()));
+
+    private static string TableText(IReadOnlyList<string> heads, IEnumerable<IReadOnlyList<string>> rows) =>
+        Row(heads) + Row(heads.Select(_ => "---")) + string.Concat(rows.Select(row => Row(row.Select(Cell)))) + "\n";
+
+    private static string Cell(string cell) => Quote.Markdown(cell, MarkdownPlace.Cell);
+
+    private static string Row(IEnumerable<string> cells) => $"| {string.Join(" | ", cells)} |\n";
+}
