@@ -1,5 +1,5 @@
 # The runs to which plan's estimate of the CPU time is fitted; those named check-* are left out of the fit.
-# 'tests/run-costs/measure PROGRAM' times them. docs/speed.md has the method.
+# 'tests/run-costs/measure PROGRAM' times them. CONTRIBUTING.md has the method.
 format: 2
 scenarios:
   - name: healthy-16
