@@ -23,16 +23,18 @@ const lackText = (panel, run) => panel.isStored
 /**
  * One run's half of the tab. `start` needs the finished layout, and returns the function that shows a moment.
  * @param {RunPanel} panel
+ * @param {Scenario} scenario
  * @param {Run} run
  * @param {HTMLElement[]} controls
  */
-const stageOf = (panel, run, controls) => {
+const stageOf = (panel, scenario, run, controls) => {
   const { played } = run, status = element('span', { class: 'status' }), host = element('div', { class: 'nodes' });
   // All captions share one grid cell, so that the picture keeps its size while the run plays.
   const captions = (played?.chapters ?? []).map(one =>
     element('p', { class: one.isTrouble ? 'trouble' : '' }, element('b', {}, one.time), ' ', one.text));
   const note = element('small', {}, run.note ?? '');
-  const box = element('div', { class: 'stage' }, element('div', { class: 'stage-head' }, ...controls, status),
+  const box = element('div', { class: 'stage' },
+    element('div', { class: 'stage-head' }, ...controls, status, ...captionOf(setNotes(run.set, [scenario]))),
     played ? element('h2', {}, played.headline, ' ', note)
       : element('p', { class: 'lack' }, lackText(panel, run), ' ', note),
     host, element('div', { class: 'captions' }, ...captions));
@@ -154,7 +156,7 @@ kinds.software = (panel, scenario) => {
       Object.assign(chooseRun(scenario, runs[1]), { beside: run.set });
       redraw();
     }, { title: 'Show the story and the timeline of this set' }, 'Swap');
-    const stages = runs.map((one, i) => stageOf(panel, one,
+    const stages = runs.map((one, i) => stageOf(panel, scenario, one,
       i > 0 ? [second, swap] : [...runSelectors(panel, scenario), ...(runs.length > 1 ? [] : [second])]));
     const { bar, tools, now, seek, refresh } = transportOf(scenario, run, seconds, () => {
       painters.forEach((paint, i) => paint(now(), i === 0 ? state.chapter : undefined, state.node));
@@ -172,7 +174,6 @@ kinds.software = (panel, scenario) => {
       stages.at(-1)?.box.firstElementChild?.append(button(() => download(plot, 'Node timeline'),
         { class: 'download', 'aria-label': 'Download SVG: Node timeline' }, '↓ SVG'));
     } else row.after(stageLegend(runs, row.clientWidth));
-    row.before(...captionOf(setNotes(runs.map(one => one.set).join('\n'), [scenario])));
     const markTimeline = only === 'nodes' ? null : drawTimeline(plot, scenario, run, seconds, now, seek);
     let markList = drawLists(lists, scenario, runs, seek);
     const painters = stages.map((stage, side) => stage.start(side > 0, node => {

@@ -123,6 +123,19 @@ public sealed class RunTabTests
     }
 
     [Test]
+    public async Task Each_description_is_in_the_pane_of_its_set()
+    {
+        using Tiny tiny = new(Split.Replace("name: base", "name: base, description: as today")
+            .Replace("name: other", "name: other, description: more patient"));
+        await using OpenReport report = await Open(tiny);
+        string[] captions = ["base: as today", "other: more patient"];
+        Assert.That(await report.Texts(".stage .set-notes"), Is.EqualTo(captions));
+        await report.Page.SelectAsync("[aria-label=set]", "other");
+        await report.Settle();
+        Assert.That(await report.Texts(".stage .set-notes"), Is.EqualTo(Enumerable.Reverse(captions)));
+    }
+
+    [Test]
     public async Task One_click_on_a_count_shows_the_block_the_nodes_and_the_cause()
     {
         using Tiny tiny = new(Split);
