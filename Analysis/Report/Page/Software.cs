@@ -44,11 +44,12 @@ public sealed record Software(IReadOnlyList<Choice> Choices, IReadOnlyList<Softw
     }
 
     /// <summary>Builds the tab, which opens on the first run. Runs under a condition add a selector.</summary>
+    /// <param name="baseCase">The scenario without a condition; null for that of the first run.</param>
     internal static Software Of(IReadOnlyList<PlayedRun> shown, IReadOnlyList<string> sets, IReadOnlyList<string> by,
-        Func<string, IReadOnlyList<string>> valuesOf)
+        Func<string, IReadOnlyList<string>> valuesOf, string? baseCase = null)
     {
         RunKey[] keys = [.. shown.Select(one => one.Run.Key)];
-        string own = keys[0].Scenario;
+        string own = baseCase ?? keys[0].Scenario;
         bool hasConditions = !keys.All(IsOwn);
         string[] present = [.. sets.Intersect(keys.Select(key => key.Set))];
         Choice[] choices =

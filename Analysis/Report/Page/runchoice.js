@@ -17,16 +17,32 @@ const chooseRun = (scenario, run) => Object.assign(timelineState(scenario), {
 });
 
 /**
- * Opens a run's replay. Without a Replay tab, it shows the command that tells the run's story.
+ * Whether the report has a run.
+ * @param {Scenario} scenario
+ * @param {RunKey} run
+ */
+const hasReplay = (scenario, run) => runsOf(scenario).some(one => one.set === run.set && one.seed === run.seed
+  && (one.scenario ?? scenario.name) === (run.scenario ?? scenario.name));
+
+/**
+ * Opens a run's replay. If the report has none, it shows the command that tells the run's story.
  * @param {Scenario} scenario
  * @param {RunKey} run
  */
 const openRun = (scenario, run) => {
-  if (!page.tabs.some(tab => tab.title === 'Replay'))
-    return tell('This command tells the story of such a run:', runCommand(scenario, run));
+  if (!hasReplay(scenario, run)) return tell('This command tells the story of such a run:', runCommand(scenario, run));
   chooseRun(scenario, run);
   return chooseTab('Replay');
 };
+
+/**
+ * A button that opens a run.
+ * @param {Scenario} scenario
+ * @param {RunKey} run
+ * @param {Content[]} content
+ */
+const runButton = (scenario, run, content) => button(() => openRun(scenario, run),
+  { title: hasReplay(scenario, run) ? 'Replay such a run' : 'Show the command that explains such a run' }, ...content);
 
 /**
  * The selected run if the report has it, the other sets' runs of its seed, and the one of them beside it.
@@ -65,7 +81,9 @@ const runSelectors = (panel, scenario) => {
       ?? panel.runs.find(one => one.place[i] === at) ?? panel.runs[0]);
   })), selector('seed', seeds.map(one => `seed ${one.seed} ${one.harm ?? ''}`), run ? seeds.indexOf(run) : -1,
     at => go(seeds[at]))];
-  for (const one of [all[0], all[all.length - 1]]) one.hidden = false;
+  // The only condition is named too, as it is not the base case.
+  const condition = all.filter(one => one.ariaLabel === 'condition');
+  for (const one of [all[0], ...condition, all[all.length - 1]]) one.hidden = false;
   return all;
 };
 

@@ -67,6 +67,9 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
     /// <summary>The rows of the timeline.</summary>
     public IReadOnlyList<Chapter> MainEvents { get; private init; } = [];
 
+    /// <summary>Whether it tells more than that the run starts and ends.</summary>
+    public bool HasEvents => Chapters.Count > 2;
+
     /// <summary>How to read its times; null without time compression.</summary>
     public string? TimeNote => Clock is null ? null
         : Invariant($"Time is compressed {Clock.Factor}x; the story's times are real, and its blocks are simulated.");

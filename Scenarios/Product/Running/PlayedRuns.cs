@@ -36,11 +36,11 @@ internal sealed class PlayedRuns
         ranked = [.. own.OrderByDescending(run => (on.Asked?.Contains(run.Key) ?? true, Symptoms.Gravity(run)))];
     }
 
-    /// <summary>The run on which the Replay tab opens; null without runs.</summary>
+    /// <summary>The worst run of the base case, on which the Replay tab opens; null without runs.</summary>
     public PlayedRun? First => ranked is [var first, ..] ? Play(first.Key) : null;
 
     /// <summary>The Replay tab's runs: the first one, those that Problems opens, each set's worst, and others while
-    /// there is room. Each comes with another set's run of the same seed.</summary>
+    /// there is room. Each comes with another set's run of the same seed. Null if none has events.</summary>
     public Software? Panel(RunKey[] counted, IReadOnlyList<string> by,
         Func<string, IReadOnlyList<string>> valuesOf)
     {
@@ -57,7 +57,8 @@ internal sealed class PlayedRuns
             .. keys.Where(key => seeds.Contains(key.Seed))]), MostBytesOfOthers);
         foreach (Measurement run in Software.WithTimeline(own).Where(run => !shown.ContainsKey(run.Key)))
             shown.Add(run.Key, Play(run.Key, hasCourse: false));
-        return Software.Of([.. shown.Values], sets, by, valuesOf) with
+        if (WithEvents(shown.Values) is not [_, ..] kept) return null;
+        return Software.Of(kept, sets, by, valuesOf, baseCase: keys[0].Scenario) with
         {
             IsStored = shown[keys[0]].Course is not null,
         };
@@ -78,6 +79,17 @@ internal sealed class PlayedRuns
                 bytes += played.Run.Course?.Length ?? MostBytesOfOthers / 20;
             }
         }
+    }
+
+    /// <summary>The runs in which something happens, or whose story is unknown, and those that play beside them.
+    /// </summary>
+    private static PlayedRun[] WithEvents(IReadOnlyCollection<PlayedRun> runs)
+    {
+        ILookup<bool, PlayedRun> isQuiet = runs.ToLookup(one => one.Story is { HasEvents: false });
+        HashSet<(string, ulong)> eventful = [.. isQuiet[false].Select(SeedOf)];
+        return [.. isQuiet[false], .. isQuiet[true].Where(one => eventful.Contains(SeedOf(one)))];
+
+        static (string, ulong) SeedOf(PlayedRun one) => (one.Run.Key.Scenario, one.Run.Key.Seed);
     }
 
     private PlayedRun Play(RunKey key, bool hasCourse = true)
