@@ -97,6 +97,11 @@ internal static class Symptoms
             run.Disruptions?.MaxBy(one => one.Held)?.Held ?? default);
     }
 
+    /// <summary>A sort key, greatest for the run to explain: the gravest, and of those one that lost transactions.
+    /// </summary>
+    public static ((int, double, int, double, SimDuration) Gravity, bool Loses) StoryRank(Measurement run) =>
+        (Gravity(run), run.Health?.Fates?.Failed > 0);
+
     /// <summary>The gravest thing that a run does, such as "halts"; null without symptoms and diverged nodes.
     /// </summary>
     public static string? Label(Measurement run) => BesideDivergence(run).Min(one => (SymptomKind?)one.Kind) switch

@@ -34,7 +34,7 @@ internal static class NextSteps
             yield return new LabelledLine("compare means", Command("run", result.Scenario, seeds));
         }
 
-        foreach ((RunKey run, _) in AffectedRuns.Examples(ProblemRows.InOrder(statement.Diagnostics)).Take(1))
+        if (AffectedRuns.Worst(result, statement.Diagnostics) is { } run)
         {
             string selection = Invariant($" --set {Quote.Argument(run.Set)} --seed {run.Seed}");
             yield return new LabelledLine("see why", Command("explain", run.Scenario, selection));

@@ -68,8 +68,23 @@ internal static class AffectedRuns
         Examples(diagnostics).Select(example =>
             $"Story of a run ({string.Join(", ", example.Of.Select(one => one.Code))}): {command(example.Run)}");
 
+    /// <summary>The run that <c>explain</c> takes for the worst, among those that have a symptom or a finding; null
+    /// if no finding is about runs.</summary>
+    public static RunKey? Worst(ScenarioResult result, IEnumerable<Diagnostic> diagnostics)
+    {
+        Occurrence[] all = [.. ProblemRows.InOrder(diagnostics).SelectMany(one => one.Occurrences)];
+
+        // A run that violated an invariant has no measurement, and is worse than any that has one.
+        if (all.FirstOrDefault(one => one.Unmeasured is not null) is { } broken) return broken.Unmeasured;
+        HashSet<RunKey> affected = [.. all.SelectMany(one => one.Keys)];
+        if (affected.Count == 0) return null;
+        return result.Samples.SelectMany(sample => sample.Runs)
+            .Where(run => affected.Contains(run.Key) || Symptoms.Label(run) is not null)
+            .MaxBy(Symptoms.StoryRank)?.Key;
+    }
+
     /// <summary>An affected run for each warning about runs. Warnings share a run where they can.</summary>
-    public static IEnumerable<(RunKey Run, Diagnostic[] Of)> Examples(IEnumerable<Diagnostic> diagnostics)
+    private static IEnumerable<(RunKey Run, Diagnostic[] Of)> Examples(IEnumerable<Diagnostic> diagnostics)
     {
         List<(Diagnostic Warning, RunKey[] Runs)> left = [.. diagnostics
             .Select(one => (one, one.Occurrences.Where(found => !found.FollowsDivergence)

@@ -54,7 +54,6 @@ internal static class WorstRun
     /// <summary>The worst of some runs. One without a record has failed, and has no story.</summary>
     public static PlannedRun Among(IEnumerable<PlannedRun> runs, Func<PlannedRun, RunRecord?> find) =>
         runs.MaxBy(run => find(run) is { } record
-            && RunCompletion.CompleteAlone(run, record).Measurement is var measured
-            ? (true, Symptoms.Gravity(measured), measured.Health?.Fates?.Failed > 0)
-            : (false, default, false))!;
+            ? (true, Symptoms.StoryRank(RunCompletion.CompleteAlone(run, record).Measurement))
+            : (false, default))!;
 }
