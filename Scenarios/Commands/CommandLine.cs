@@ -153,6 +153,8 @@ public sealed class CommandLine
         });
         (output as ProseWriter)?.Flush();
         (error as ProseWriter)?.Flush();
+        // After a graver failure, its message stays last.
+        if (code <= ExitCode.ExpectationMissed) Screen.Behind(output)?.EndWithDecisions();
         return code;
     }
 

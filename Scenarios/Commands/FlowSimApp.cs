@@ -1,6 +1,7 @@
 using System.Reflection;
 using System.Runtime;
 using System.Text;
+using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Commands;
@@ -39,11 +40,17 @@ public static class FlowSimApp
         bool isTerminal = !Console.IsOutputRedirected && Environment.GetEnvironmentVariable("TERM") is not "dumb";
         bool hasEscapes = isTerminal && EscapeSequences.TryEnable();
         bool hasColours = hasEscapes && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("NO_COLOR"));
-        TextWriter output = Console.Out;
+        TextWriter output = hasColours ? new Coloured(Console.Out) : Console.Out, error = Console.Error;
         // A custom rule's console output must not corrupt worker replies or JSON.
         Console.SetOut(Console.Error);
-        return CommandLine.Run(args, hasColours ? new Coloured(output) : output, Console.Error,
-            isTerminal ? Math.Max(1, Console.WindowWidth) : null,
+        int? columns = isTerminal ? Math.Max(1, Console.WindowWidth) : null;
+        if (columns is { } width && Console.WindowHeight is > 0 and var height)
+        {
+            Screen screen = new(output, width, height);
+            (output, error) = (screen, Console.IsErrorRedirected ? error : screen.Sharing(error));
+        }
+
+        return CommandLine.Run(args, output, error, columns,
             new ProgressOutput(Console.Error, hasEscapes && !Console.IsErrorRedirected));
     }
 }

@@ -12,6 +12,12 @@ internal sealed record AnswerParts(string Question, IReadOnlyList<string> Errors
 {
     /// <summary>The expectations and limits, labelled with their verdicts. They follow Problems.</summary>
     public IReadOnlyList<LabelledLine> Bounds { get; init; } = [];
+
+    /// <summary>The sets' descriptions. They precede Results.</summary>
+    public IReadOnlyList<LabelledLine> Sets => Results?.Sets ?? [];
+
+    /// <summary>The lines of the Answer that a <see cref="Screen"/> ends with.</summary>
+    public IReadOnlyList<string> Decision { get; init; } = [];
 }
 
 /// <summary>What <c>--details</c> adds to an answer: why things happened, and how they were computed.</summary>
@@ -23,10 +29,17 @@ internal sealed record AnswerDetails(IReadOnlyList<string> Sentences, IReadOnlyL
 {
     /// <summary>All blocks, with the interval of each change. They precede the tables.</summary>
     public IReadOnlyList<ResultBlock> Blocks { get; init; } = [];
+
+    /// <summary>The same for a text in which they follow their answer, which has described its sets.</summary>
+    public AnswerDetails After(AnswerParts answer) =>
+        this with { Notes = [.. Notes.Except(answer.Sets.Select(set => set.InOneText))] };
 }
 
-/// <summary>A row of Bounds, Assumptions or Next.</summary>
-internal sealed record LabelledLine(string Label, string Text);
+/// <summary>A row of Sets, Bounds, Assumptions or Next.</summary>
+internal sealed record LabelledLine(string Label, string Text)
+{
+    internal string InOneText => $"{Label}: {Text}";
+}
 
 /// <summary>What an answer needs beyond its result.</summary>
 /// <param name="File">The scenario file, quoted for a shell.</param>

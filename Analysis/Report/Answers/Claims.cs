@@ -42,6 +42,9 @@ internal sealed record AnswerClaim(Topic Topic, ClaimRank Rank, Prose Content)
 
     /// <inheritdoc cref="ResultClaim.Code"/>
     public string? Code { get; init; }
+
+    /// <summary>Whether it only quotes the values behind the conclusion.</summary>
+    public bool IsEvidence { get; init; }
 }
 
 /// <summary>What one topic says about a result. Its sentences can be added, but only the composer reads them.</summary>
@@ -53,6 +56,13 @@ internal sealed record Claims(Topic Topic)
     public Prose? Conclusion { init => All = With(ClaimRank.Conclusion, [value]); }
 
     public IEnumerable<Prose?> Qualifiers { init => All = With(ClaimRank.Qualifier, value); }
+
+    /// <summary>Qualifiers that only quote the values behind the conclusion.</summary>
+    public IEnumerable<Prose> Evidence
+    {
+        init => All =
+            [.. All, .. value.Select(one => new AnswerClaim(Topic, ClaimRank.Qualifier, one) { IsEvidence = true })];
+    }
 
     public IEnumerable<Prose?> Details { init => All = With(ClaimRank.Detail, value); }
 

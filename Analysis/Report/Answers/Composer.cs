@@ -47,13 +47,13 @@ internal static class Composer
             .OrderBy(claim => claim.Topic is not Topic.Model).GroupBy(claim => claim.Label!)
             .Select(row => new LabelledLine(row.Key, Paragraph(row)));
         (ScenarioResult counted, Diagnostic[] findings) = ProblemScopes.Of(result, statement.Diagnostics);
+        KeyTable? results = KeyLegend.AddedTo(ResultsTable.Of(result, statement, new SetDescriptions(source)));
         return new AnswerParts(statement.Title,
             [.. statement.Diagnostics.Where(one => one.Severity is FindingSeverity.Error).Select(one => one.Line)],
-            LinesOf(statement),
-            KeyLegend.AddedTo(ResultsTable.Of(result, statement, new SetDescriptions(source))),
-            new ProblemsTable(counted, findings).Table(),
+            LinesOf(statement), results,
+            new ProblemsTable(counted, findings, new CountsInResults(result, results)).Table(),
             [.. assumptions], [.. NextSteps.Of(result, statement)])
-        { Bounds = [.. BoundLines.Of(result)] };
+        { Bounds = [.. BoundLines.Of(result)], Decision = DecisionOf(statement) };
     }
 
     /// <summary>The Answer: the leading topic's lines with its drawbacks, then the problems, and then the rest.
@@ -89,6 +89,13 @@ internal static class Composer
             [.. statement.Tables.SelectMany(table => table.Notes).Union(isNote[true])])
         { Blocks = [.. statement.Tables.SelectMany(table => table.Blocks)] };
     }
+
+    /// <summary>The Answer without its evidence and details: the conclusion, its qualifiers and the grave problems.
+    /// </summary>
+    private static string[] DecisionOf(Statement statement) => LinesOf(statement with
+    {
+        Claims = [.. statement.Claims.Where(claim => claim is { Place: <= ClaimPlace.Conclusion, IsEvidence: false })],
+    });
 
     private static string Paragraph(IEnumerable<AnswerClaim> claims) =>
         string.Join(' ', claims.Select(claim => claim.Sentence));

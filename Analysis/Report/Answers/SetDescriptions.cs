@@ -111,21 +111,22 @@ internal sealed class SetDescriptions(ScenarioResult result)
         static string End(string key) => key[(key.LastIndexOf('.') + 1)..];
     }
 
+    /// <summary>The described sets that some tables name.</summary>
+    public IEnumerable<LabelledLine> NamedIn(IEnumerable<SummaryTable> tables) => tables
+        .SelectMany(table => table.Header.Concat(table.Rows.Select(row => row[0])))
+        .SelectMany(label => label.Split(PlainTable.GroupMark)).Select(NameIn)
+        .Intersect(ByName.Keys).Select(name => new LabelledLine(name, ByName[name]));
+
     /// <summary>Adds a note to the first table for each described set that the tables name.</summary>
     public IReadOnlyList<SummaryTable> Noted(IReadOnlyList<SummaryTable> tables) => tables.Count == 0 ? [] :
     [
-        tables[0] with
-        {
-            Notes =
-            [
-                .. tables.SelectMany(table => table.Header.Concat(table.Rows.Select(row => row[0])))
-                    .SelectMany(label => label.Split(PlainTable.GroupMark)).Select(NameIn)
-                    .Intersect(ByName.Keys).Select(name => $"{name}: {ByName[name]}"),
-                .. tables[0].Notes,
-            ],
-        },
+        tables[0] with { Notes = [.. NamedIn(tables).Select(set => set.InOneText), .. tables[0].Notes] },
         .. tables.Skip(1),
     ];
+
+    /// <summary>A table's notes without those that <see cref="Noted"/> added.</summary>
+    public IEnumerable<string> OwnNotes(SummaryTable table) =>
+        table.Notes.Except(ByName.Select(set => new LabelledLine(set.Key, set.Value).InOneText));
 
     private static bool HasName(string text, string name) =>
         name.Length > 0 && Regex.IsMatch(text, $@"(?<![\w.-]){Regex.Escape(name)}(?!\.?[\w-])");

@@ -62,17 +62,14 @@ internal sealed class BlockSets(ScenarioResult result)
         return SweepLabels.InFull(result, set);
     }
 
-    /// <summary>What some sets stand for, and how many others there are.</summary>
-    public IEnumerable<string> Notes(string[] shown, SetDescriptions descriptions)
+    /// <summary>What some sets stand for.</summary>
+    public IEnumerable<LabelledLine> Described(string[] shown, SetDescriptions descriptions)
     {
         foreach (string set in shown)
         {
             string? series = LevelsIn(set).FirstOrDefault(level => level.Kind is FactorKind.Series)?.Text;
-            if ((descriptions.Of(set) ?? Meaning(set)) is { } text) yield return $"{series ?? Name(set)}: {text}";
+            if ((descriptions.Of(set) ?? Meaning(set)) is { } text) yield return new(series ?? Name(set), text);
         }
-
-        int omitted = All.Except(shown).Count();
-        if (omitted > 0) yield return $"The details have {Strings.Count(omitted, "more set")}.";
     }
 
     /// <summary>A set that can be chosen keeps the name that the Answer gives it. A point of a curve has its levels.

@@ -27,10 +27,16 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
         string[] shown = sets.Leading();
         ResultBlock[] all = Blocks(choice.OfResults(), shown);
         ResultBlock[] blocks = all.Any(HasValue) ? [.. all.Where(HasValue)] : [.. all.Take(1)];
-        List<string> notes = [.. sets.Notes(shown, descriptions).Distinct()];
-        if (blocks.SelectMany(block => block.Rows).Any(HasSurprisingChange)) notes.Insert(0, PairedChange.Definition);
+        List<string> notes = [];
+        if (blocks.SelectMany(block => block.Rows).Any(HasSurprisingChange)) notes.Add(PairedChange.Definition);
+        int omitted = sets.All.Except(shown).Count();
+        if (omitted > 0) notes.Add($"The details have {Count(omitted, "more set")}.");
         if (SlownessText.Note(result) is { } slowness) notes.Add(slowness);
-        return new KeyTable(Caption(blocks), [], [], notes) { Blocks = UnderOneHeading(blocks) };
+        return new KeyTable(Caption(blocks), [], [], notes)
+        {
+            Blocks = UnderOneHeading(blocks),
+            Sets = [.. sets.Described(shown, descriptions).Distinct()],
+        };
     }
 
     private bool HasSurprisingChange(BlockRow row) => row is { Change: not "", Key: { } key }

@@ -26,6 +26,9 @@ internal sealed record KeyCell(Prose Content, Tone Tone = Tone.Plain)
 
     /// <summary>One of the runs that the cell counts; null for none.</summary>
     public RunKey? Run { get; init; }
+
+    /// <summary>The estimate that it shows in a sweep's grid; null elsewhere.</summary>
+    public EstimateKey? Key { get; init; }
 }
 
 /// <summary>A column of a <see cref="KeyTable"/>, with a cell for each row.</summary>
@@ -66,8 +69,17 @@ internal sealed record KeyTable(
     /// <summary>What Results has instead of rows and columns, unless it is a grid or a timeline.</summary>
     public IReadOnlyList<ResultBlock> Blocks { get; init; } = [];
 
+    /// <summary>What the sets of Results stand for. It is printed before them, as a part of its own.</summary>
+    public IReadOnlyList<LabelledLine> Sets { get; init; } = [];
+
+    /// <summary>What the part is called instead of its usual name; null for that.</summary>
+    public string? Title { get; init; }
+
+    /// <summary>For each count that Problems leaves to Results, one of its runs.</summary>
+    public IReadOnlyList<RunKey> RunsInResults { get; init; } = [];
+
     /// <summary>The part's name with the caption. Scripts take <c>Results: </c> for the line on the results folder.
     /// </summary>
     public string Heading(string name) =>
-        Caption is "" ? name : $"{name}{(Rows.Count + Blocks.Count == 0 ? ':' : ',')} {Caption}";
+        (Title ?? name) + (Caption is "" ? "" : $"{(Rows.Count + Blocks.Count == 0 ? ':' : ',')} {Caption}");
 }

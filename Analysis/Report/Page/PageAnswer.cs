@@ -7,24 +7,30 @@ internal sealed record PageAnswer(IReadOnlyList<string> Errors, IReadOnlyList<st
     PageTable? Problems, IReadOnlyList<LabelledLine> Assumptions, IReadOnlyList<LabelledLine> Next,
     IReadOnlyList<LabelledLine> Bounds)
 {
-    /// <summary>The runs that the counts of Problems open, row by row.</summary>
-    internal IEnumerable<RunKey> Runs =>
-        (Problems?.Rows ?? []).SelectMany(row => row.Cells).Select(cell => cell.Run).OfType<RunKey>();
+    public IReadOnlyList<LabelledLine> Sets { get; init; } = [];
+
+    /// <summary>A run for each count of a problem: those that Problems opens, and those that it leaves to Results.
+    /// </summary>
+    internal IEnumerable<RunKey> Runs => (Problems?.Rows ?? []).SelectMany(row => row.Cells).Select(cell => cell.Run)
+        .OfType<RunKey>().Concat(RunsInResults);
+
+    private IReadOnlyList<RunKey> RunsInResults { get; init; } = [];
 
     public static PageAnswer Of(AnswerParts parts) => new(parts.Errors, parts.Answer, PageTable.Of(parts.Results),
-        PageTable.Of(parts.Problems), parts.Assumptions, parts.Next, parts.Bounds);
+        PageTable.Of(parts.Problems), parts.Assumptions, parts.Next, parts.Bounds)
+    { Sets = parts.Sets, RunsInResults = parts.Problems?.RunsInResults ?? [] };
 }
 
 /// <summary>A <see cref="KeyTable"/> by rows.</summary>
 internal sealed record PageTable(string Caption, string Corner, IReadOnlyList<PageColumn> Columns,
     IReadOnlyList<PageRow> Rows, IReadOnlyList<string> Sentences, IReadOnlyList<string> Notes,
-    IReadOnlyList<ResultBlock> Blocks)
+    IReadOnlyList<ResultBlock> Blocks, string? Title)
 {
     public static PageTable? Of(KeyTable? table) => table is null ? null : new(table.Caption, table.Corner,
         [.. table.Columns.Select(one => new PageColumn(one.Heading, one.Group, one.IsLabel || one.IsText))],
         [.. table.Rows.Select((row, i) => new PageRow(row.Label, row.Group, row.IsPart,
             [.. table.Columns.Select(column => PageCell.Of(column.Cells[i]))]))],
-        table.Sentences, table.Notes, table.Blocks);
+        table.Sentences, table.Notes, table.Blocks, table.Title);
 }
 
 internal sealed record PageColumn(string Heading, string Group, bool IsText);

@@ -4,10 +4,11 @@
  * @typedef {{ text: string, tone: number, run: RunKey | null }} KeyCell
  * @typedef {{ label: string, group: string, isPart: boolean, cells: KeyCell[] }} KeyRow
  * @typedef {{ caption: string, corner: string, columns: { heading: string, group: string, isText: boolean }[],
- *   rows: KeyRow[], sentences: string[], notes: string[], blocks?: ResultBlock[] }} KeyTable
+ *   rows: KeyRow[], sentences: string[], notes: string[], blocks?: ResultBlock[], title?: string | null }} KeyTable
  * @typedef {{ label: string, text: string }} LabelledLine
  * @typedef {{ errors: string[], answer: string[], results: KeyTable | null, problems: KeyTable | null,
- *   bounds?: LabelledLine[], assumptions: LabelledLine[], next: LabelledLine[] }} AnswerParts `PageAnswer` in C#.
+ *   sets?: LabelledLine[], bounds?: LabelledLine[], assumptions: LabelledLine[],
+ *   next: LabelledLine[] }} AnswerParts `PageAnswer` in C#.
  */
 
 /**
@@ -82,7 +83,7 @@ const keyTableOf = (name, table, scenario) => {
   /** @type {(cell: KeyCell, column: number) => HTMLElement} */
   const cellOf = ({ text, tone, run }, column) => {
     const said = withAside(text), kind = columns[column].isText ? 'words' : 'value';
-    const content = run ? [button(() => openRun(scenario, run), { title: 'Replay such a run' }, ...said)] : said;
+    const content = run ? [runButton(scenario, run, said)] : said;
     return element('td', { class: `${kind} ${toneOf(tone)}` }, ...content);
   };
   const bodies = inGroups(rows).map(same => element('tbody', {},
@@ -116,13 +117,13 @@ const layOutTables = host => {
  */
 const tablePart = (name, table, scenario) => !table ? [] : [
   element('section', { id: name.toLowerCase(), class: 'card' },
-    element('h2', {}, name, ' ', element('small', {}, table.caption)),
+    element('h2', {}, table.title ?? name, ' ', element('small', {}, table.caption)),
     ...blocksOf(table.blocks), ...table.rows.length > 0 ? [keyTableOf(name, table, scenario)] : [],
     ...table.sentences.map(text => element('p', { class: 'sentence' }, ...withAside(text))),
     ...table.notes.map(text => element('p', { class: 'note' }, text)))];
 
 /**
- * Assumptions or Next; nothing without lines.
+ * Sets, Bounds, Assumptions or Next; nothing without lines.
  * @param {string} name
  * @param {LabelledLine[]} lines
  */
@@ -185,6 +186,7 @@ const answerTab = scenario => {
     host.append(paragraphs(errors, { id: 'errors', class: 'bad' }), paragraphs(answer, { id: 'answer' }),
       ...isLive ? [statsOf(overview), charts, paragraphs(own, { id: 'subject' })] : [],
       ...!isLive && isStory(scenario) ? [charts] : [],
+      ...listPart('Sets', partsOf(scenario).sets ?? []),
       element('div', { class: 'tables' },
         ...tablePart('Results', results, scenario), ...tablePart('Problems', problems, scenario)),
       ...listPart('Bounds', bounds), ...isLive || isStory(scenario) ? [] : [charts],

@@ -38,6 +38,10 @@ internal sealed record Tally(string Metric, string Event, string Noun)
         return new Tally(metric, $"{NodesOf(rate.Role)}{among} diverged", rate.Noun);
     }
 
+    /// <summary>The share of the runs that have a finding; null if no metric counts them.</summary>
+    public static Tally? OfFinding(string code) =>
+        code is "divergence" ? DivergedRuns : Array.Find(OfRuns, one => one.Code == code);
+
     /// <summary>Null if the arm has no such case. One that cannot diverge is not censored.</summary>
     public Frequency? In(DivergenceArm arm)
     {

@@ -1,23 +1,31 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The Problems of an answer: a row for each finding, and a column for each set and condition.</summary>
+/// <summary>The Problems of an answer: a row for each finding that Results does not count, and a column for each set
+/// and condition.</summary>
 /// <param name="result">The result, with the labels of its arms.</param>
-internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnostic> findings)
+internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnostic> findings, CountsInResults results)
 {
     /// <summary>With more columns, each set shows its worst condition, or else rows and columns swap.</summary>
     private const int MostColumns = 8;
 
-    private readonly ProblemRow[] rows =
-        [.. ProblemRows.InOrder(findings).Where(one => one.CountsRuns).SelectMany(one => ProblemRows.Of(result, one))];
+    private readonly ILookup<bool, ProblemRow[]> isInResults = ProblemRows.InOrder(findings)
+        .Where(one => one.CountsRuns).Select(one => ProblemRows.Of(result, one).ToArray())
+        .ToLookup(own => results.HasAllOf(own));
+
+    private ProblemRow[] Rows => field ??= [.. isInResults[false].SelectMany(own => own)];
+
+    /// <summary>The rows that would only repeat Results.</summary>
+    private ProblemRow[] Omitted => field ??= [.. isInResults[true].SelectMany(own => own)];
 
     /// <summary>The number of runs in each set and condition that has a problem.</summary>
     private ILookup<FindingScope, int> Totals =>
-        field ??= rows.SelectMany(row => row.Counts).ToLookup(one => one.Key, one => one.Value.OfRuns);
+        field ??= Rows.SelectMany(row => row.Counts).ToLookup(one => one.Key, one => one.Value.OfRuns);
 
     private int[] Sizes => field ??= [.. Totals.SelectMany(scope => scope).Distinct()];
 
@@ -37,17 +45,25 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
     {
         string[] sentences = [.. findings.Where(one => !one.CountsRuns && one.Code.Length > 0)
             .Select(one => $"{one.Text} [{one.Code}]")];
-        if (rows.Length + sentences.Length + result.Samples.Count == 0) return null;
-        KeyTable table = Counts() with { Sentences = sentences, Notes = [.. Notes().Distinct()] };
-        bool isHealthy = rows is [] && result.Runs > 0 && findings.All(one => one.Severity is FindingSeverity.Note);
+        if (Rows.Length + Omitted.Length + sentences.Length + result.Samples.Count == 0) return null;
+        KeyTable table = Counts() with
+        {
+            Title = Omitted is [] ? null : "Other problems",
+            Sentences = sentences,
+            Notes = [.. Notes().Distinct()],
+            RunsInResults =
+                [.. Omitted.SelectMany(row => row.Counts.Values, (_, count) => count.Example).OfType<RunKey>()],
+        };
+        bool isHealthy = Rows is [] && result.Runs > 0
+            && findings.Except(Omitted.Select(row => row.Finding)).All(one => one.Severity is FindingSeverity.Note);
         string none = $"none {(AreStored ? "" : "recorded ")}in {Count(result.Runs, "run")}";
         return isHealthy ? table with { Caption = none } : table;
     }
 
     private KeyTable Counts()
     {
-        KeyRow[] labels = [.. rows.Select(row => new KeyRow(row.Label) { IsPart = row.IsPart })];
-        if (rows is [] || (result.Runs == 1 && Totals.Count == 1 && Sizes is [1])) return new("", labels, [], []);
+        KeyRow[] labels = [.. Rows.Select(row => new KeyRow(row.Label) { IsPart = row.IsPart })];
+        if (Rows is [] || (result.Runs == 1 && Totals.Count == 1 && Sizes is [1])) return new("", labels, [], []);
         string caption = Sizes is [var size] ? Invariant($"runs out of {size}") : "affected runs";
         if (ShowsWorstConditions)
         {
@@ -82,7 +98,7 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
     /// </summary>
     private KeyColumn Column(string heading, params FindingScope[] scopes) => new(heading,
     [
-        .. from finding in rows.GroupBy(row => (row.Finding.Code, row.Finding.IsLate))
+        .. from finding in Rows.GroupBy(row => (row.Finding.Code, row.Finding.IsLate))
            let worst = scopes.MaxBy(scope => finding.First().Counts.GetValueOrDefault(scope)?.Share ?? 0)!
            from row in finding
            select Cell(row, row.Counts.GetValueOrDefault(worst) ?? new RunCount(0, Judged(row, worst), null)),
@@ -119,8 +135,10 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
     private IEnumerable<string> Notes()
     {
         if (Unaffected() is { } others) yield return others;
+        if (Omitted is not [])
+            yield return $"Results counts {Joined(Omitted.Select(row => $"[{row.Finding.Code}]"), "and")}.";
         if (!AreStored) yield return $"The signs of some problems are {SymptomText.NotStored} in these runs.";
-        if (rows.Any(row => row.Counts.Values.Any(count => count.IsLowerBound)))
+        if (Rows.Any(row => row.Counts.Values.Any(count => count.IsLowerBound)))
             yield return "≥ Lower bound: the kinds of this problem may be in different runs.";
         foreach (string remark in findings.Where(one => one.CountsRuns).SelectMany(ProblemLabels.Remarks))
             yield return remark;
@@ -137,7 +155,7 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
         FindingScope[] left = [.. result.Samples.Select(one => one.Scope)
             .Where(scope => !Totals.Contains(scope) && !IsUntested(scope))];
         if (ShowsWorstConditions) left = [.. left.Where(scope => !Sets.Any(set => set.Key == scope.Set))];
-        if (rows is [] || left is []) return null;
+        if (Rows is [] || left is []) return null;
         HashSet<string?> affected =
             [.. Sets.Select(set => set.Key), .. result.OverriddenConditions.Select(one => one.Set)];
         ILookup<bool, string> isClean = left.GroupBy(scope => scope.Set!)

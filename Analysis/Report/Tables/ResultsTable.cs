@@ -53,12 +53,13 @@ internal static class ResultsTable
     private static KeyTable Of(SummaryTable table, SetDescriptions descriptions)
     {
         IEnumerable<KeyColumn> columns = table.Header.Select((heading, column) =>
-            new KeyColumn(heading, [.. table.Cells.Select(row => new KeyCell(row[column]))])
+            new KeyColumn(heading, [.. table.Cells.Select((row, i) =>
+                new KeyCell(row[column]) { Key = table.Keys.ElementAtOrDefault(i)?[column] })])
             { IsLabel = column < table.LabelColumns });
         IEnumerable<KeyRow> rows =
             table.Rows.Select((row, i) => new KeyRow(row[0]) { Group = table.Groups.ElementAtOrDefault(i) ?? "" });
         return new KeyTable(MetricFormatter.InLowerCase(table.Title), [.. rows],
-            [.. columns.Skip(1)], descriptions.Noted([table])[0].Notes)
-        { Corner = table.Header[0] };
+            [.. columns.Skip(1)], [.. descriptions.OwnNotes(table)])
+        { Corner = table.Header[0], Sets = [.. descriptions.NamedIn([table])] };
     }
 }

@@ -41,6 +41,9 @@ public sealed record SummaryTable(
     /// <summary>The heading above each row, as Results prints it; empty for none.</summary>
     internal IReadOnlyList<string> Groups { get; init; } = [];
 
+    /// <summary>The estimate that each cell shows, if any; empty unless it is a sweep's grid in Results.</summary>
+    internal IReadOnlyList<EstimateKey?[]> Keys { get; init; } = [];
+
     /// <summary>The same with each row's heading as its second label.</summary>
     internal SummaryTable Ungrouped() => Groups is [] ? this : this with
     {
@@ -49,6 +52,7 @@ public sealed record SummaryTable(
             (Prose[])[row[0], MetricFormatter.InLowerCase(group), .. row.Skip(1)])],
         LabelColumns = LabelColumns + 1,
         Groups = [],
+        Keys = [.. Keys.Select(row => (EstimateKey?[])[null, .. row])],
     };
 
     /// <summary>The blocks that answers print instead of the rows; empty for a grid.</summary>

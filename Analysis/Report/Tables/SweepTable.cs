@@ -77,12 +77,13 @@ internal sealed class SweepTable(ScenarioResult result)
                     from row in Rows(line, metric, condition)
                     where row.Label == Label(metrics[0]) || IsTelling(metric, row.Cells)
                     let heading = row.Label + (conditions.Count > 1 ? MetricFormatter.Under(condition, result) : "")
-                    select (Heading: heading, Cells: Printed(line[0], row.Cells)))
+                    select (Heading: heading, Cells: Printed(line[0], row.Cells), Keys: KeysOf(row.Cells)))
             .GroupBy(row => row.Heading).SelectMany(same => same).ToArray();
         Prose[][] printed = [.. rows.Select(row => row.Cells)];
         bool hasZero = printed.SelectMany(row => row).Any(cell => cell.Text.EndsWith('†'));
         SummaryTable table = new(Title(metrics[0], conditions), ["", .. Levels.Select(Heading)], printed,
-            hasZero ? [DivergenceRows.ZeroNote] : []);
+            hasZero ? [DivergenceRows.ZeroNote] : [])
+        { Keys = [.. rows.Select(row => row.Keys)] };
         if (rows.All(row => row.Heading == rows[0].Heading)) return table;
         return table with { Groups = [.. rows.Select(row => MetricFormatter.Capitalized(row.Heading))] };
     }
@@ -99,6 +100,9 @@ internal sealed class SweepTable(ScenarioResult result)
         if (first.Panel is not "") name += PlainTable.GroupMark + first.Panel;
         return [name, .. row.Select(cell => cell?.Content ?? "-")];
     }
+
+    /// <summary>The row's label has no key.</summary>
+    private static EstimateKey?[] KeysOf(KeyCell?[] row) => [null, .. row.Select(cell => cell?.Key)];
 
     /// <summary>Halts and exposed starts need no row of zeros.</summary>
     private static bool IsTelling(string metric, KeyCell?[] row)
@@ -120,9 +124,12 @@ internal sealed class SweepTable(ScenarioResult result)
     /// <summary>A metric's row, and that of its calculated risk.</summary>
     private IEnumerable<(string Label, KeyCell?[] Cells)> Rows(StudyArm[] line, string metric, string condition)
     {
-        yield return (Label(metric), Row(set => cells.Of(metric, set, condition)));
+        yield return (Label(metric), Row(Estimate));
         if (RateMetrics.Find(metric) is { } rate)
             yield return ($"calculated risk {rate.Heading}", Row(set => cells.CalculatedRisk(rate, set, condition)));
+
+        KeyCell? Estimate(string set) =>
+            cells.Of(metric, set, condition) is { } cell ? cell with { Key = new(metric, set, condition) } : null;
 
         KeyCell?[] Row(Func<string, KeyCell?> cell) =>
         [

@@ -33,11 +33,11 @@ internal sealed class Readout(ScenarioResult result, Decision decision)
         if (counts is null)
             lines.AddRange(result.Decides.Select(new ReadoutCounts(result, Names).CalculatedRisk).OfType<Prose>());
         if (!FollowsFrom(counts)) lines.Add(verdict.Text());
-        lines.AddRange(gains.Lists(Names));
         return claims with
         {
             Conclusion = lines[0],
             Qualifiers = lines.Skip(1),
+            Evidence = gains.Lists(Names),
             Details = [.. LimitText.Standings(result, decision, Names)],
             Praised = [.. claims.Praised, .. gains.Praised],
             ToldProblems = gains.Counted,

@@ -12,10 +12,12 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
 
     public void Write(AnswerParts answer)
     {
+        Screen.Behind(text)?.Remember(answer);
         Line(answer.Question);
         foreach (string error in answer.Errors) Line(error, Tone.Bad);
         if (answer.Answer.Count > 0) Heading("Answer");
         foreach ((int i, string fact) in answer.Answer.Index()) Fact(fact, i == 0 ? Tone.Strong : Tone.Plain);
+        Rows(text, "Sets", answer.Sets, width);
         Table("Results", answer.Results);
         Table("Problems", answer.Problems);
         Rows(text, "Bounds", answer.Bounds, width);
@@ -40,9 +42,22 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
         Paragraph(details.Notes);
     }
 
+    /// <summary>Prints each answer's question with its decision, and any errors that make that unusable.</summary>
+    public void WriteDecisions(IReadOnlyCollection<AnswerParts> answers)
+    {
+        Heading(answers.Count == 1 ? "Decision" : "Decisions");
+        foreach (AnswerParts answer in answers)
+        {
+            Fact(answer.Question, Tone.Plain);
+            foreach (string error in answer.Errors) Fact(error, Tone.Bad, Indent);
+            foreach ((int i, string fact) in answer.Decision.Index())
+                Fact(fact, i == 0 ? Tone.Strong : Tone.Plain, Indent);
+        }
+    }
+
     /// <summary>A fact that needs a second line continues further in than any item begins.</summary>
-    private void Fact(string line, Tone tone) =>
-        StatementWriter.WriteLine(text, Indent + line, tone, width, Indent + Indent + Indent);
+    private void Fact(string line, Tone tone, string margin = "") =>
+        StatementWriter.WriteLine(text, margin + Indent + line, tone, width, margin + Indent + Indent + Indent);
 
     private void Table(string name, KeyTable? table)
     {

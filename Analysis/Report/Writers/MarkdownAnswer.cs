@@ -7,14 +7,13 @@ internal static class MarkdownAnswer
 {
     public static string Of(AnswerParts answer, AnswerDetails details)
     {
+        details = details.After(answer);
         string[] blocks =
         [
             Literal(answer.Question), .. answer.Errors.Select(Literal),
             .. Part("Answer", string.Concat(answer.Answer.Select(Line))),
-            .. Table("Results", answer.Results), .. Table("Problems", answer.Problems),
-            .. Part("Bounds", List(answer.Bounds.Select(row => $"{row.Label}: {row.Text}"))),
-            .. Part("Assumptions", List(answer.Assumptions.Select(row => $"{row.Label}: {row.Text}"))),
-            .. Part("Next", List(answer.Next.Select(row => $"{row.Label}: {row.Text}"))),
+            .. Rows("Sets", answer.Sets), .. Table("Results", answer.Results), .. Table("Problems", answer.Problems),
+            .. Rows("Bounds", answer.Bounds), .. Rows("Assumptions", answer.Assumptions), .. Rows("Next", answer.Next),
             .. Part("Details", [.. details.Sentences.Select(Literal), .. details.Blocks.SelectMany(Block),
                 .. details.Tables.Select(Text), List(details.Findings.Concat(details.Notes))]),
         ];
@@ -38,6 +37,9 @@ internal static class MarkdownAnswer
 
     private static string[] Part(string name, params string[] blocks) =>
         blocks.All(block => block is "") ? [] : [$"## {name}", .. blocks];
+
+    private static string[] Rows(string name, IEnumerable<LabelledLine> rows) =>
+        Part(name, List(rows.Select(row => row.InOneText)));
 
     private static string[] Table(string name, KeyTable? table)
     {

@@ -12,8 +12,9 @@ public static class StatementWriter
     public static void WriteTerminal(TextWriter text, Statement statement, int? columns)
     {
         AnswerWriter writer = new(text, columns);
-        writer.Write(statement.Parts);
-        writer.Write(statement.Appendix);
+        AnswerParts answer = statement.Parts;
+        writer.Write(answer);
+        writer.Write(statement.Appendix.After(answer));
     }
 
     /// <summary>A statement as Markdown, ending with an empty line.</summary>

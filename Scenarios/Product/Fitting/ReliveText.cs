@@ -96,9 +96,11 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
     public AnswerParts AddedTo(AnswerParts answer, IReadOnlyList<Measurement> runs)
     {
         KeyTable table = answer.Results ?? new KeyTable("", [], [], []);
+        string[] match = AnswerLines.Of(Match(runs));
         return answer with
         {
-            Answer = [.. AnswerLines.Of(Match(runs)), .. answer.Answer],
+            Answer = [.. match, .. answer.Answer],
+            Decision = [match[0], .. answer.Decision],
             Results = table with { Blocks = [.. table.Blocks, .. Figures.Select(BlockOf)] },
         };
 

@@ -15,7 +15,7 @@ public sealed class SetDescriptionTests
         tiny.Run();
         File.WriteAllText(tiny.Scenario, Tiny.Text.Replace("name: slow", "name: slow\n        description: <b> 3 s"));
         Assert.That(tiny.AsTyped("run", "--figures").Output,
-            Does.Contain("slow: <b> 3 s").And.Contain("\n0 runs simulated"));
+            Does.Contain("slow  <b> 3 s").And.Contain("\n0 runs simulated"));
         Assert.That(new[] { tiny.Result(), tiny.Html() }.Select(one => one.GetProperty("descriptions").Text("slow")),
             Has.All.EqualTo("<b> 3 s"));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "summary.md")),

@@ -72,7 +72,7 @@ public sealed class ShortAnswerTests
             result with { Descriptions = new Dictionary<string, string>() { ["sa"] = text } },
             columns);
         Assert.That(said.Split('\n').TakeWhile(line => line is not "Next"), Has.All.Length.AtMost(columns));
-        Assert.That(Flat(said), Does.Contain($"sa: {text}"));
+        Assert.That(Flat(said), Does.Contain($"Sets sa {text}"));
         foreach (string set in result.Sets.TakeLast(9).Append("sa")) Assert.That(said, Does.Match($@"\n +{set}\s\s"));
         Assert.That(said, Does.Contain("The details have 5 more sets."));
         Assert.That(ResultText.Of(result).Appendix.Blocks[0].Rows.Select(row => row.Label), Is.EqualTo(result.Sets));

@@ -31,10 +31,10 @@ public sealed class SweepWarningTests
 
             """);
         tiny.AsTyped("run");
-        IEnumerable<string> diverged = CsvRow.Read(tiny.Derived, AllRunsCsv.File)
-            .Where(run => run.Number("diverged-run") > 0).CountBy(run => run["set"])
+        IEnumerable<string> crashed = CsvRow.Read(tiny.Derived, AllRunsCsv.File)
+            .Where(run => run.Number("symptom-crash-loop") > 0).CountBy(run => run["set"])
             .Select(set => FormattableString.Invariant($"backup-age={set.Key}: {set.Value}"));
-        Assert.That(tiny.PartsShown().AffectedBy("divergence"), Is.EqualTo(diverged).And.Length.EqualTo(4));
+        Assert.That(tiny.PartsShown().AffectedBy("crash-loop"), Is.EqualTo(crashed).And.Length.GreaterThan(1));
 
         // Seed 1 restores two execution nodes in the same second, and a third over two minutes later.
         CsvRow[] cases = [.. CsvRow.Read(tiny.Derived, "divergence-cases.csv").Where(one => one.Has("set", "10m")

@@ -77,7 +77,7 @@ public sealed class FirstScreenTests
         Assert.That(await report.Texts(BlockParts), Is.Not.Empty.And.EqualTo(said.Appendix.Blocks.SelectMany(TextsOf)));
     }
 
-    [TestCase("divergence", "[divergence]", "diverge")]
+    [TestCase("divergence", "[crash-loop]", "diverge")]
     [TestCase("cruise", "[outage]", "Finalization st")]
     public async Task Each_count_opens_a_run_of_its_set_with_that_problem(string kind, string code, string told)
     {

@@ -31,7 +31,8 @@ public sealed class LayoutCaseTests
 
         Assert.That(parts.Problems!.Rows.Select(row => ProblemCounts.CodeIn(row.Label)),
             Is.SupersetOf(answer.Result.Findings.Select(one => one.Code)
-                .Union(["halt", "unsealed-transactions", "divergence"])));
+                .Union(["halt", "unsealed-transactions"]).Except(["divergence"])));
+        Assert.That(parts.Problems.Notes, Has.Member("Results counts [divergence]."));
         Assert.That(parts.Results!.Blocks.RowsOf("diverged-execution-share")[1].Value, Does.StartWith("≥"));
         Assert.That(parts.Results.Notes, Has.One.StartsWith("≥"));
         Assert.That(parts.Assumptions.Select(row => row.Label), Does.Contain("release"));
@@ -121,7 +122,7 @@ public sealed class LayoutCaseTests
             + "change: { chunks-affected: 5%, bug: { when: cold, memory: 1, chunks-affected: 100%, share: 2%, "
             + "effect: random-result, of: { role: execution } } } }");
 
-        Assert.That(Cells(answer, "[divergence]"), Is.EqualTo((string[])["2"]));
+        Assert.That(answer.Table.Blocks.RowsOf("diverged-run").Single().Value, Is.EqualTo("2 of 2"));
         Assert.That(answer.Table.Blocks.Metrics(), Is.Not.Empty.And.No.Member("diverged-per-exposed-start"));
     }
 

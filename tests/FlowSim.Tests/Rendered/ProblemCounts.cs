@@ -5,14 +5,27 @@ using static FlowSim.Tests.Generated.TextSearch;
 namespace FlowSim.Tests.Generated;
 
 /// <summary>Every code in result.json has exactly one row in Problems, whose cells count its runs and causes.
-/// The halts after a study's window have one more.</summary>
+/// The halts after a study's window have one more. A row without causes is left out if Results has its counts.
+/// </summary>
 internal sealed class ProblemCounts(RenderedStudy study)
 {
     private const string Cause = "cause: ", Crashes = " after crashes", Part = "of these, ";
     private const string Late = "^After the counted period";
 
+    /// <summary>How Results names the runs with a finding.</summary>
+    private static readonly Dictionary<string, string> Titles = new()
+    {
+        ["divergence"] = "runs with a divergence",
+        ["halt"] = "halted runs",
+        ["incorrect-seal"] = "incorrect",
+        ["epoch-fallback"] = "fallback",
+    };
+
     private readonly StudyData data = study.Data;
     private readonly KeyTable table = Upright(study.Parts.Problems!);
+
+    private string[] LeftToResults => [.. table.Notes.Where(note => note.Says("^Results counts"))
+        .SelectMany(note => Pattern(@"(?<=\[)[a-z-]+").Matches(note), (_, code) => code.Value)];
 
     public static bool IsSwapped(KeyTable table) => table.Columns.Any(column => CodeIn(column.Heading) is not "");
 
@@ -66,7 +79,7 @@ internal sealed class ProblemCounts(RenderedStudy study)
 
     public IEnumerable<string> Violations() =>
     [
-        .. Codes(), .. InDetails(), .. data.Samples.SelectMany(InAllRuns),
+        .. Codes(), .. LeftToResults.SelectMany(InResults), .. InDetails(), .. data.Samples.SelectMany(InAllRuns),
         .. table.Rows.Index().Where(row => !row.Item.IsPart).SelectMany(row => Finding(row.Index)),
     ];
 
@@ -113,7 +126,10 @@ internal sealed class ProblemCounts(RenderedStudy study)
             .ToLookup(label => label.Says(Late), CodeIn);
         if (data.Samples.Any(sample => LateRuns(data, sample, "halt") > 0) && !isLate.Contains(true))
             yield return "no row for the halts after the window";
-        string[] shown = [.. isLate[true].Except(isLate[false]).Concat(isLate[false]).Order(StringComparer.Ordinal)];
+        string[] counted = [.. isLate[false], .. LeftToResults];
+        string[] shown = [.. isLate[true].Except(counted).Concat(counted).Order(StringComparer.Ordinal)];
+        if (table.Heading("Problems").Says("^Other") == LeftToResults is [])
+            yield return $"wrong title: {table.Heading("Problems")}";
         SortedSet<string> found = new(findings.Select(one => one.Text("code")!), StringComparer.Ordinal);
         if (!shown.SequenceEqual(found))
             yield return $"the rows are {string.Join(' ', shown)} instead of {string.Join(' ', found)}";
@@ -123,6 +139,19 @@ internal sealed class ProblemCounts(RenderedStudy study)
         {
             if (!table.Notes.Any(note => note.Says("fails") && note.Names(code)))
                 yield return $"no note says that {code} fails the scenario";
+        }
+    }
+
+    /// <summary>Results has the count of each set and condition that has the finding.</summary>
+    private IEnumerable<string> InResults(string code)
+    {
+        List<string> cells = [.. study.Figures
+            .Where(cell => $"{cell.Row} {cell.Heading} {cell.Caption}".Says(Titles[code]))
+            .Select(cell => Pattern(@"^≥?(\d+) of ").Match(cell.Text).Groups[1].Value)];
+        foreach (DataSample sample in data.Samples.Where(sample => sample.Findings.Contains(code)))
+        {
+            int runs = RunsOf(data, sample, code).Least;
+            if (runs > 0 && !cells.Remove(Choices.Text(runs))) yield return $"Results lacks {code} in {sample.Scope}";
         }
     }
 

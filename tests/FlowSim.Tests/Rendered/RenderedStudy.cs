@@ -92,8 +92,10 @@ internal sealed record RenderedStudy(
         string folder = Path.Combine(results, "s", "tiny");
         string html = File.ReadAllText(Directory.GetFiles(results, "*.html").Single());
         JsonElement page = Reported.Unpacked(PageBlock.In(html).Single().Data), parts = page.GetProperty("parts");
+        KeyTable? values = TableOf(parts.At("results"));
+        if (values is not null) values = values with { Sets = LinesOf(parts.Items("sets")) };
         AnswerParts answer = new($"{page.Word("name")}: {page.Word("question")}", parts.Texts("errors"),
-            parts.Texts("answer"), TableOf(parts.At("results")), TableOf(parts.At("problems")),
+            parts.Texts("answer"), values, TableOf(parts.At("problems")),
             LinesOf(parts.Items("assumptions")), LinesOf(parts.Items("next")))
         { Bounds = LinesOf(parts.Items("bounds")) };
         IEnumerable<ShownCell> cells =
@@ -132,6 +134,7 @@ internal sealed record RenderedStudy(
         });
         return new KeyTable(table.Text("caption")!, [.. labels], [.. columns], table.Texts("notes"))
         {
+            Title = table.Text("title"),
             Corner = table.Text("corner")!,
             Sentences = table.Texts("sentences"),
             Blocks = BlocksOf(table.Items("blocks")),

@@ -59,6 +59,7 @@ internal static class SameCells
     private static IEnumerable<string> OfPage(AnswerParts parts) =>
     [
         parts.Question + string.Concat(parts.Errors), .. Part("Answer", parts.Answer),
+        .. Part("Sets", [.. parts.Sets.Select(row => row.Label + row.Text)]),
         .. OfPage("Results", parts.Results), .. OfPage("Problems", parts.Problems),
         .. Part("Bounds", [.. parts.Bounds.Select(row => row.Label + row.Text)]),
         .. Part("Assumptions", [.. parts.Assumptions.Select(row => row.Label + row.Text)]),
@@ -118,7 +119,8 @@ internal static class SameCells
         {
             "Results" when page.Results is { Blocks: [_, ..] } => [BlockText.OfTerminal(part)],
             "Results" when page.Results is { Rows: [_, ..] } table => new TerminalTable(part, table).Read("Results"),
-            "Problems" when page.Problems is { Rows: [_, ..] } table => new TerminalTable(part, table).Read("Problems"),
+            "Problems" or "Other" when page.Problems is { Rows: [_, ..] } table =>
+                new TerminalTable(part, table).Read("Problems"),
             "Next" => [WithoutPaths(part)],
             _ => [part],
         });

@@ -1,0 +1,161 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using FlowSim.Tests.Divergence;
+using FlowSim.Tests.Scenarios;
+
+namespace FlowSim.Tests.Answers;
+
+/// <summary>An answer tells each fact once, and loses none by that.</summary>
+public sealed class RepetitionTests
+{
+    private const string Rejoins = """
+        format: 2
+        scenarios:
+          - name: tiny
+            question: Who diverges?
+            profile: mainnet-2026
+            nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }
+            pipeline: { workload: { rate: 0 } }
+            seeds: 1..2
+            upgrade-study:
+              strategies: [hcu]
+              change: { chunks-affected: 100% }
+              rollout: { waves: 1, over: 1m }
+              restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 } }
+            sets:
+              - { name: loose, description: any newer image may start }
+              - { name: exact, upgrade-study: { max-version: exact } }
+
+        """;
+
+    private const string Compared = """
+        format: 2
+        scenarios:
+          - name: tiny
+            question: Which is faster?
+            profile: mainnet-2026
+            nodes: { consensus: 4, collection: 0, execution: 0, verification: 0, access: 0 }
+            seeds: 1..8
+            duration: 30s
+            decides: [wait-to-finality-p50]
+            sets:
+              - { name: slow }
+              - { name: fast, description: shorter views, epoch: { target-view-time: 600ms } }
+
+        """;
+
+    private static readonly Lazy<Answered> Diverging = new(() => Answered.Of(Rejoins));
+
+    [Test, Long]
+    public void Problems_leaves_a_count_to_Results_and_keeps_its_code()
+    {
+        AnswerParts parts = Diverging.Value.Parts;
+        Assert.That(parts.Results!.Blocks.RowsOf("diverged-run").Select(row => row.Value),
+            Is.EqualTo(["2 of 2", "0 of 2"]));
+        Assert.That(parts.Problems!.Rows.Select(row => row.Label), Has.None.EndsWith("[divergence]"));
+        Assert.That(parts.Problems.RunsInResults.Select(run => run.Set), Has.One.Contains("loose"));
+        Assert.That(Diverging.Value.Output,
+            Does.Contain("\nOther problems").And.Contain("[divergence]").And.Not.Contain("\nProblems"));
+    }
+
+    [Test, Long]
+    public void Without_Results_the_row_stays()
+    {
+        KeyTable problems = (ResultText.Of(Diverging.Value.Result) with { Tables = [] }).Parts.Problems!;
+        Assert.That(problems.Rows.Select(row => row.Label), Has.One.EndsWith("[divergence]"));
+        Assert.That(problems.Title, Is.Null);
+    }
+
+    [TestCase("2 of 2", "calm", 0, true)]
+    [TestCase("≥2 of 2", "calm", 0, true)]
+    [TestCase("1 of 2", "calm", 0, false)]
+    [TestCase("2 of 20", "calm", 0, false)]
+    [TestCase("2 of 2", "other", 0, false)]
+    [TestCase("2 of 2", "calm", 1, false)]
+    public void A_row_goes_only_if_the_same_runs_are_printed_and_it_has_no_cause(
+        string value, string condition, int causes, bool goes)
+    {
+        BlockRow printed = new("a", value) { Key = new EstimateKey("halted", "a", condition) };
+        KeyTable results = new("", [], [], []) { Blocks = [new ResultBlock("Halted runs", "", "", [printed], [])] };
+        CountsInResults counts = new(ResultText.Frame(["a", "b"]) with { Conditions = ["calm", "other"] }, results);
+        ProblemRow row = RowOf("a");
+
+        Assert.That(counts.HasAllOf([row, .. Enumerable.Repeat(row with { IsPart = true }, causes)]), Is.EqualTo(goes));
+        Assert.That(counts.HasAllOf([RowOf("a", "b")]), Is.False, "Results lacks the second set");
+
+        static ProblemRow RowOf(params string[] sets) => new(new Diagnostic("halt", FindingSeverity.Critical, ""), "",
+            sets.ToDictionary(set => new FindingScope(set), _ => new RunCount(2, 2, null)));
+    }
+
+    [Test]
+    public void A_set_is_described_once_between_the_Answer_and_Results()
+    {
+        using Tiny tiny = new(Compared);
+        string terminal = tiny.AsTyped("run", "--details").Output;
+        foreach (string text in (string[])[terminal, File.ReadAllText(Path.Combine(tiny.Derived, "summary.md"))])
+        {
+            Assert.That(Regex.Matches(text, "(?m)(?<=^(## )?)(Answer|Sets|Results(?=,))|shorter views")
+                .Select(one => one.Value), Is.EqualTo(["Answer", "Sets", "shorter views", "Results"]));
+        }
+
+        Assert.That(tiny.PartsShown().Sets, Is.EqualTo([new LabelledLine("fast", "shorter views")]));
+    }
+
+    [Test]
+    public void Only_a_screen_that_is_too_short_ends_with_the_decisions()
+    {
+        using Tiny tiny = new(Compared + Compared[Compared.IndexOf("  - name", StringComparison.Ordinal)..]
+            .Replace("tiny", "again"));
+        string[] words = ["run", tiny.Scenario, "--out", tiny.Results, "--workers", "1"];
+        Assert.That(Printed(rows: null), Does.Not.Contain("Decision"));
+        Assert.That(Printed(rows: 500), Does.Not.Contain("Decision"));
+        Assert.That(Printed(rows: 24), Does.Contain("tiny: Which is faster?\n\nAnswer\n  fast is best.\n  For fast")
+            .And.EndWith("\n\nDecisions\n  tiny: Which is faster?\n    fast is best.\n"
+                + "  again: Which is faster?\n    fast is best.\n"));
+
+        string Printed(int? rows)
+        {
+            using StringWriter text = new();
+            using TextWriter output = rows is { } height ? new Screen(text, 80, height) : text;
+            CommandLine.Run(words, output, TextWriter.Null, rows is null ? null : 80);
+            return text.ToString();
+        }
+    }
+
+    [TestCase("1\n2\n", false)]
+    [TestCase("1\n2\n3\n", true)]
+    [TestCase("1\nthis line takes two rows\n", true)]
+    [TestCase("1\nsimulating 1\rsimulating 2\r2\n", false)]
+    public void A_screen_counts_the_rows_of_both_streams(string notes, bool isFull)
+    {
+        using StringWriter text = new();
+        using Screen screen = new(text, columns: 20, rows: 3);
+        screen.Remember(new AnswerParts("Which?", [], ["early"], null, null, [], []) { Decision = ["early"] });
+        screen.Remember(new AnswerParts("Which?", ["Error: x"], ["late"], null, null, [], []) { Decision = ["late"] });
+        screen.Sharing(TextWriter.Null).Write(notes);
+        screen.EndWithDecisions();
+        Assert.That(text.ToString(), Is.EqualTo(isFull ? "\nDecision\n  Which?\n    Error: x\n    late\n" : ""));
+    }
+
+    [Test]
+    public void Runs_without_events_have_no_replay_but_keep_their_figure_and_their_timeline()
+    {
+        using Tiny tiny = new(Compared.Replace("1..8", "[1]"));
+        tiny.Run("--figures");
+        Assert.That(Replayed(tiny), Is.Empty);
+        Assert.That(Path.Combine(tiny.Derived, "run.svg"), Does.Exist);
+        Assert.That(tiny.Call("replay", "--set", "fast", "--seed", "1").Output, Does.Contain("consensus-001"));
+    }
+
+    [Test]
+    public void Only_the_runs_with_events_are_replayed_under_their_condition()
+    {
+        using Tiny tiny = new(Compared.Replace("1..8", "[1]").Replace("30s", "100s")
+            + "    conditions: [ { name: down, faults: [ { crash: { role: consensus, count: 2 }, during: 9s.. } ] } ]");
+        tiny.Run();
+        Assert.That(Replayed(tiny).Select(run => run.Text("scenario")), Is.EqualTo(["tiny@down", "tiny@down"]));
+    }
+
+    private static IEnumerable<JsonElement> Replayed(Tiny tiny) => tiny.Html().All("pictures")
+        .Where(picture => picture.Text("kind") is "software").SelectMany(picture => picture.All("runs"));
+}
