@@ -101,9 +101,9 @@ internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
     }
 
     public override string Seen(BriefOrder order) => (RepairSteps.IsRolling(order)
-        ? $"The execution nodes' results agree, but a verification node {NodeScripts.Fails}, or sealing has stalled."
+        ? "The execution nodes' results agree, and sealing is live or has stalled."
         : "Sealing has stalled, no execution node upgraded early, and their results agree.")
-        + " Verification nodes report a chunk fault, or 'chunks not approved' stays above 0 (a restart resets it).";
+        + $" Verification nodes report a chunk fault: their logs have {NodeScripts.FaultLines}.";
 
     internal override IncidentCause Diagnosis => IncidentCause.RefusingVerifiers;
 

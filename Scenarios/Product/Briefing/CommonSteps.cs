@@ -80,7 +80,8 @@ internal static class CommonSteps
         yield return new("Configure the node", Who.All,
             $"Download {order.Inventory.To}{automatic}. Keep the current image, and install curl and awk. Add "
                 + $"{NodeScripts.AdminFlag} to all later starts. Keep 'localhost' in Docker too: anyone who reaches "
-                + "that port can stop the node.", null,
+                + $"that port can stop the node. Give verification nodes {NodeScripts.LogFlag} too, as a quieter log "
+                + "hides chunk faults.", null,
             "Before the node's time in the plan, a crash or reboot would start the current version.",
             "Correct that first.");
         yield return FetchTool(order);

@@ -22,8 +22,22 @@ internal static class NodeScripts
     /// <summary>The last argument of <see cref="State"/> for a node that neither votes nor verifies.</summary>
     public const string ChainOnly = "chain-only";
 
-    /// <summary>What follows LAGGING if there is evidence against the node, and not just none for it.</summary>
+    /// <summary>What follows LAGGING if a consensus node has caught up, but does not vote.</summary>
     public const string Fails = "fails at its job";
+
+    /// <summary>What follows LAGGING if a verifier is either busy or has rejected chunks. Its counters are the same in
+    /// both cases, so only its log can tell.</summary>
+    public const string Unapproved = "has unapproved chunks";
+
+    /// <summary>What a verifier logs if it does not approve a chunk.</summary>
+    /// <remarks>See flow-go's engine/verification/verifier/engine.go. The first is a warning or an error, by the kind
+    /// of fault. The second also covers a chunk that the node cannot execute, and is then logged at level info.
+    /// </remarks>
+    public const string FaultLines = "'chunk fault' or 'could not verify chunk'";
+
+    /// <summary>The flag under which a log has all <see cref="FaultLines"/>. It is flow-go's default, but the units in
+    /// its deploy/systemd-docker log only errors.</summary>
+    public const string LogFlag = "--loglevel info";
 
     /// <summary>The node whose check stands for the network. A verifier also answers for its earlier chunks.</summary>
     public const string Witness = "a node with --admin-addr that is no verification node";
@@ -41,22 +55,31 @@ internal static class NodeScripts
     private const string Working = "A node 'works' if it is HEALTHY. While nothing is sealed, STALLED counts too, but "
         + "for a consensus node only if the line 'votes' covers most of the new blocks.";
 
+    private const string Blind = "It cannot see whether other nodes accept a node's work, so the chain's progress "
+        + "decides whether a rollout continues.";
+
     private const string AdminAddress = "localhost:9002", Metrics = "http://localhost:8080/metrics";
 
     /// <summary>The section that explains the script's answers.</summary>
-    public static SheetPart Answers => new("What do the script's answers mean?", $"{Untried} {Working}")
+    public static SheetPart Answers => new("What do the script's answers mean?", $"{Untried} {Blind} {Working}")
     {
         Table =
         [
             ["Answer", "Meaning", "Unless your step says otherwise"],
             [
-                "HEALTHY", "The node has caught up and does its job, and sealing is live. A consensus node sends "
-                    + "votes, which does not show that others accept them. An execution node matches the seal, and a "
-                    + "verification node has rejected no chunk", "Continue",
+                "HEALTHY", "The node has caught up, and sealing is live. A consensus node sent votes, a collection "
+                    + "node's cluster advanced, an execution node matches the seal, and a verification node sent an "
+                    + "approval for every chunk that it received", "Continue",
             ],
             [
-                $"LAGGING: the node {Fails}", "It does not vote, or has left chunks unapproved since its start",
+                $"LAGGING: the node {Fails}", "A consensus node does not vote",
                 "Call at once, even where a step says to wait for LAGGING",
+            ],
+            [
+                $"LAGGING: the node {Unapproved}", "A verification node is busy, or has rejected chunks",
+                $"Search its log since its start for {FaultLines}. If it has either, report a chunk fault at once. If "
+                    + $"it has neither under {LogFlag}, the node counts as HEALTHY in every step, unless the answer "
+                    + "says to repeat the check",
             ],
             [
                 "Any other LAGGING", "The node or sealing is behind, or the node has shown no work yet",

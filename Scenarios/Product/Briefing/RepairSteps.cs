@@ -53,8 +53,8 @@ internal static class RepairSteps
     /// <summary>What follows a failed last check. A verifier may have been right to reject chunks, or have had the
     /// wrong version for them.</summary>
     public static string AfterLastCheck(BriefOrder? order) => "A verification node that rejected chunks of a diverged "
-        + $"node, or of the other version, '{NodeScripts.Fails}' until it restarts. Once those blocks are sealed, "
-        + "restart such nodes one at a time on the coordinator's word, and call if one fails again."
+        + $"node, or of the other version, '{NodeScripts.Unapproved}' until it restarts. Once those blocks are sealed, "
+        + "restart such nodes one at a time on the coordinator's word, and call if one reports a new chunk fault."
         + $"{Stopping(order, Role.Verification)} Those that wait for this restart count as working. "
         + $"With any other node, repeat the check while LAGGING improves, or else go to '{StallSteps.Question}'";
 

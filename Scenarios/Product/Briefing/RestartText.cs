@@ -23,13 +23,15 @@ internal static class RestartText
             $"Spread a role's batches evenly over its period. First collect the reports of '{CommonSteps.Checking}'"
                 + (again.Length > 0 ? $" and '{Rechecking}'." : ".")
                 + (plan.Restarting(Role.Consensus).Count > 0 ? StopText.Keys(rule) : ""),
-            null, "Every node of the previous batch is HEALTHY"
+            null, "The chain progresses: blocks and new transactions are sealed. Every node of the previous batch is "
+                + "HEALTHY"
                 + (again.Length > 0 ? ", and so is every node that was checked again." : "."),
-            $"If a node {NodeScripts.Fails}, stop the restarts of all roles, and go to '{StallSteps.Question}' For "
-                + "any other node, wait, even if that is late. If a node was offline before the upgrade and cannot "
-                + "return, restart one node of its role at a time, and expect stalls. Even then, over two thirds of "
-                + "the consensus weight and of each cluster must stay online, and one node of each other role. A "
-                + "restart that would leave less waits until the offline node is replaced.");
+            $"If the chain does not progress for 2 min, or a node {NodeScripts.Fails} or reports a chunk fault, stop "
+                + $"the restarts of all roles, and go to '{StallSteps.Question}' For any other node, wait, even if "
+                + "that is late. If a node was offline before the upgrade and cannot return, restart one node of its "
+                + "role at a time, and expect stalls. Even then, over two thirds of the consensus weight and of each "
+                + "cluster must stay online, and one node of each other role. A restart that would leave less waits "
+                + "until the offline node is replaced.");
         IReadOnlyList<string> heads = ["Role", "At most", "Batches"];
         return [new(Question, answer) { Table = [heads, .. rows], Steps = [.. again, call] }];
     }
@@ -61,8 +63,8 @@ internal static class RestartText
             new(Rechecking, $"{Words.List(roles)} operators", "Do so just before each batch of your node's role, and "
                     + $"after the last. Check every node of that role that has {plan.Inventory.To} and --admin-addr, "
                     + "and report the output.", NodeScripts.State, "HEALTHY.",
-                $"If the node {NodeScripts.Fails}, call at once. Repeat the check after any other LAGGING, or else "
-                    + "call."),
+                $"If the node {NodeScripts.Fails}, call at once. If it {NodeScripts.Unapproved}, search its log as the "
+                    + "table of answers says. Repeat the check after any other LAGGING, or else call."),
         ];
     }
 

@@ -16,7 +16,8 @@ internal static class StallSteps
         {
             Steps =
             [
-                new("Report", Who.All, "Send each node's output to the coordinator, and say which are restarting.",
+                new("Report", Who.All, "Send each node's output to the coordinator, and say which are restarting. "
+                        + $"Add the lines of a verification node's log that have {NodeScripts.FaultLines}.",
                     NodeScripts.State, "In a stall, execution nodes add their first unsealed and their newest result.",
                     "If the node has exited or lacks --admin-addr, send the end of its log."),
                 new(Comparing, "execution operators, in a stall",

@@ -4,11 +4,12 @@
 #
 #   sh check-node.sh state ADMIN METRICS [chain-only]
 #     Watches the node for up to a minute. The first word and the exit code are one of:
-#       HEALTHY      0  It has caught up, it does its role's job, and sealing is live.
+#       HEALTHY      0  It has caught up, its own counters or results pass its role's test, and sealing is live.
+#                       The script cannot see whether other nodes accept its work.
 #       DIVERGED     1  Its result for a sealed block is not the sealed one.
 #       UNKNOWN      2  The arguments, an answer or the clock cannot be used, or the ports are not of one node.
 #       LAGGING      3  It has not caught up or shown its work yet, or sealing has a backlog. Or it 'fails at its job':
-#                       it does not vote, or leaves chunks unapproved.
+#                       it does not vote. Or it 'has unapproved chunks': only its log tells whether it is just busy.
 #       STALLED      4  It follows the chain, but nothing is sealed. It may have diverged after the last seal.
 #       STUCK        5  It finalizes no block: it hangs or is cut off, or finalization has halted.
 #       UNREACHABLE  6  A port does not answer.
@@ -27,7 +28,7 @@ INTERVAL=5 PATIENCE=60 OLDEST=10 # seconds
 RECENT=20                        # the last seconds of a check, which confirm that a node does not vote
 SYNC_BATCH=64                    # blocks (module/chainsync/core.go)
 LEAST_BLOCKS=16                  # the fewest new blocks by which to judge a node's votes
-LONGEST_CHUNK=30                 # seconds for which a sound verifier may be busy at every reading
+LONGEST_CHUNK=30                 # seconds with unapproved chunks at every reading, after which the log must decide
 mode=${1-} admin=${2-} page='' unsealed='' votes=''
 admin=${admin%/}
 
@@ -195,7 +196,7 @@ match_earlier() {
   done
 }
 
-# Each role's own work. These set 'behind' to the evidence that is missing, and 'fault' to evidence against the node.
+# Each role's own work. These set 'behind' to the evidence that is missing, and 'fault' to what needs its operator.
 
 check_execution() { match_seal || behind="the node has no result for the sealed height $sealed"; }
 
@@ -214,7 +215,7 @@ sent() { metric network_engine_messages_sent_total "engine=\"consensus_message_h
 # least half of the blocks, and on average three quarters in the smallest committee.
 check_consensus() {
   now=$(($(sent vote) + $(sent proposal)))
-  # A node votes for none of the blocks that it catches up on.
+  # A node skips most of the blocks that it catches up on.
   [ -n "$voting_from" ] || [ "$age" -gt "$OLDEST" ] || voting_from=$finalized earlier_votes=$now
   blocks=$((finalized - ${voting_from:-$finalized})) votes=$((now - ${earlier_votes:-$now}))
   if [ "$blocks" -lt "$LEAST_BLOCKS" ]; then
@@ -222,23 +223,29 @@ check_consensus() {
   elif [ $((2 * votes)) -le "$blocks" ]; then
     behind="it voted for $votes of $blocks new blocks"
     # A node that began to vote late in the check has not failed.
-    [ $((2 * (now - recent_votes))) -gt $((finalized - recent_from)) ] || fault=$behind
+    [ $((2 * (now - recent_votes))) -gt $((finalized - recent_from)) ] ||
+      fault="fails at its job: $behind. Call, and restart no other node."
   fi
   [ "$waited" -gt $((PATIENCE - RECENT)) ] || recent_from=$finalized recent_votes=$now
 }
 
-# A chunk counts as unapproved from the arrival of its data: for a moment if it is sound, and for good if the node
-# rejects it. Both counters begin at the node's start, so one reading of 0 shows that it has rejected none.
+# A chunk counts as unapproved from the arrival of its data: while the node verifies it, and for good if the node
+# rejects it. So one reading of 0 shows that it has rejected none since its start, but a busy node may never have one.
 check_verification() {
   now=$(metric verification_verifier_result_approvals_total) || now=0
-  [ "$now" -gt "$approvals" ] || behind="the node has approved no chunk for $waited s, and may have been assigned none"
+  clean_log='it is only busy, and counts as HEALTHY'
+  if [ "$now" -le "$approvals" ]; then
+    behind="the node has approved no chunk for $waited s, and may have been assigned none"
+    clean_log="repeat the check: it has approved none for $waited s"
+  fi
   now=$(unapproved) || unknown "$metrics has no count of received chunks"
   if [ "$now" -le 0 ] || [ "$age" -gt "$OLDEST" ]; then idle_at=$waited; fi
   [ "$now" -gt 0 ] || return 0
   behind="it has not approved $now of its chunks"
   # A node that catches up, or works off a backlog of sealing, is busy all the time.
   if [ $((waited - idle_at)) -ge "$LONGEST_CHUNK" ] && [ "$sealed" -gt "$start" ]; then
-    fault="$behind. It rejected them if its log has 'chunk fault', and is overloaded if not"
+    fault="has unapproved chunks ($now). Search its log since its start for 'chunk fault' and 'could not verify chunk'."
+    fault="$fault Call if it has either. If a log of level info has neither, $clean_log."
   fi
 }
 
@@ -275,8 +282,8 @@ watch_node() {
   done
   case $role in
     execution) finish HEALTHY 0 "block $block at height $sealed has the result $own" ;;
-    consensus) work=", it voted for most of $blocks new blocks" ;;
-    verification) work=', it has approved all its chunks' ;;
+    consensus) work=", it sent votes for most of $blocks new blocks" ;;
+    verification) work=', it sent an approval for every chunk that it received' ;;
     *) work='' ;;
   esac
   finish HEALTHY 0 "the node has caught up at height $finalized$work, and sealing is live"
@@ -286,8 +293,7 @@ explain() {
   if [ "$role" = execution ] && [ -n "$behind" ]; then match_earlier; fi
   if [ "$role" = execution ] && [ "$sealed" -le "$start" ]; then read_unsealed; fi
   [ "$finalized" -gt "$start" ] || finish STUCK 5 "the node has finalized no block after height $start for $waited s"
-  [ -z "$fault" ] || [ "$sealed" -le "$first_sealed" ] ||
-    finish LAGGING 3 "the node fails at its job: $fault. Call, and restart no other node."
+  [ -z "$fault" ] || [ "$sealed" -le "$first_sealed" ] || finish LAGGING 3 "the node $fault"
   [ "$age" -le "$OLDEST" ] || finish LAGGING 3 "the node's latest block is $age s old, if this clock is right"
   if [ "$role" = execution ] && [ -n "$behind" ]; then finish LAGGING 3 "$behind"; fi
   [ "$sealed" -gt "$first_sealed" ] || finish STALLED 4 "no block after height $sealed was sealed for $waited s"

@@ -10,6 +10,7 @@ namespace FlowSim.Tests.Scenarios;
 public sealed class CheckScriptTests
 {
     private const string Failing = $"3 LAGGING: the node {NodeScripts.Fails}";
+    private const string Unapproved = $"3 LAGGING: the node {NodeScripts.Unapproved}";
 
     private const string SaveAndRestore =
         "settings $NODE > settings.sh && curl -s --noproxy '*' -d restart $NODE && sh settings.sh";
@@ -44,9 +45,21 @@ public sealed class CheckScriptTests
         Does.StartWith("1 DIVERGED").And.Contain("height 139999910 "));
 
     [TestCase(1, 0, 4), TestCase(0, 1, 1)]
-    public async Task A_verifier_fails_if_it_ever_rejected_a_chunk(int perPoll, int earlier, int all) => Assert.That(
-        await new ScriptedNode(Role.Verification) { Rejects = perPoll, Unapproved = _ => earlier }.Check(),
-        Does.StartWith(Invariant($"{Failing}: it has not approved {all} ")));
+    public async Task The_log_decides_on_unapproved_chunks(int perPoll, int busyWith, int all) => Assert.That(
+        await new ScriptedNode(Role.Verification) { Rejects = perPoll, Unapproved = _ => busyWith }.Check(),
+        Does.StartWith(Invariant($"{Unapproved} ({all}). Search its log")).And.Contain("'chunk fault'")
+            .And.Contain("counts as HEALTHY").And.Not.Contain(NodeScripts.Fails));
+
+    /// <summary>A verifier that hangs in its chunks logs no fault.</summary>
+    [Test]
+    public async Task A_clean_log_does_not_replace_an_approval() => Assert.That(
+        await new ScriptedNode(Role.Verification) { Works = 0, Unapproved = _ => 15 }.Check(),
+        Does.StartWith(Unapproved).And.Contain("repeat the check").And.Not.Contain("HEALTHY"));
+
+    [TestCase(11, 6), TestCase(3, 0)]
+    public async Task A_clean_log_does_not_replace_a_live_chain(int age, int seals) => Assert.That(
+        await new ScriptedNode(Role.Verification) { Age = age, Seals = seals, Unapproved = _ => 1 }.Check(),
+        Does.Not.Contain("HEALTHY"));
 
     /// <summary>Each poll has six blocks. The leader of a small committee proposes many, and sends few votes.</summary>
     [TestCase(0, 0, Failing), TestCase(1, 1, Failing), TestCase(2, 2, "0 HEALTHY"), TestCase(0, 6, "0 HEALTHY")]

@@ -1,7 +1,7 @@
 namespace FlowSim.Tests.Scenarios;
 
-/// <summary>Operators who know only what the real check-node.sh prints, and follow the runbook's steps for batches.
-/// </summary>
+/// <summary>Operators who know only what the real check-node.sh prints and their own node logs, and follow the
+/// runbook's steps for batches.</summary>
 /// <remarks>They check a node as soon as it works, and repeat the check at once, so it passes as early as it can.
 /// </remarks>
 internal sealed class CheckingOperators : IProbe, IDisposable
@@ -15,10 +15,12 @@ internal sealed class CheckingOperators : IProbe, IDisposable
     private readonly Dictionary<int, List<int>> toCheckAgain = [];
     private SimTime now;
 
-    public CheckingOperators(RunSpec spec)
+    /// <param name="spec">The run.</param>
+    /// <param name="busyWith">How many chunks each verifier is still working on at every reading.</param>
+    public CheckingOperators(RunSpec spec, int busyWith = 0)
     {
         this.spec = spec;
-        nodes = [.. spec.Nodes.Select(node => new ReplayedNode(node.Role, builtAt))];
+        nodes = [.. spec.Nodes.Select(node => new ReplayedNode(node.Role, builtAt) { BusyWith = busyWith })];
     }
 
     /// <summary>The time from a batch's last HEALTHY until its role's nodes are checked again.</summary>
@@ -73,7 +75,7 @@ internal sealed class CheckingOperators : IProbe, IDisposable
         return toCheckAgain[last].Count == 0;
     }
 
-    /// <summary>Starts or continues a node's check, and returns whether it has just printed HEALTHY.</summary>
+    /// <summary>Starts or continues a node's check, and returns whether it has just passed.</summary>
     private bool IsHealthy(int node)
     {
         if (!running.TryGetValue(node, out (RunningCheck Check, bool HadRejected) one))
@@ -89,10 +91,13 @@ internal sealed class CheckingOperators : IProbe, IDisposable
     /// </summary>
     internal sealed record Reading(string Node, string Answer, bool HadRejected, bool HasRejected)
     {
-        public bool IsHealthy => Answer.StartsWith("HEALTHY", StringComparison.Ordinal);
+        public bool IsHealthy => Answer.StartsWith("HEALTHY", StringComparison.Ordinal)
+            || (Answer.Contains("counts as HEALTHY", StringComparison.Ordinal) && !HasRejected);
+
+        public bool AsksForLog => Answer.Contains(NodeScripts.Unapproved, StringComparison.Ordinal);
 
         /// <summary>Whether the runbook says to call, and not to repeat the check.</summary>
-        public bool Stops => Answer.Contains(NodeScripts.Fails, StringComparison.Ordinal)
+        public bool Stops => Answer.Contains(NodeScripts.Fails, StringComparison.Ordinal) || (AsksForLog && HasRejected)
             || !(IsHealthy || Answer.StartsWith("LAGGING", StringComparison.Ordinal));
     }
 }

@@ -2,7 +2,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Tests.Scenarios;
 
-/// <summary>The real check-node.sh stops a release whose nodes follow the chain, but fail at their job.</summary>
+/// <summary>The real check-node.sh stops a release whose nodes reject chunks or do not vote, and no sound one.
+/// </summary>
 [Platform("Linux,MacOsX")]
 public sealed class FailingReleaseTests
 {
@@ -17,8 +18,20 @@ public sealed class FailingReleaseTests
     {
         List<CheckingOperators.Reading> readings = Stopped(Rollout(Rejecting, "verification", 4, 5, seed));
         Assert.That(readings.Where(one => one.HasRejected && one.IsHealthy), Is.Empty);
-        Assert.That(readings.First(one => one.HadRejected).Answer, Does.Contain(NodeScripts.Fails));
+        Assert.That(readings.First(one => one.HadRejected).Stops, Is.True);
         Assert.That(readings.Where(one => one.Stops && !one.HasRejected), Is.Empty);
+    }
+
+    /// <summary>Such a verifier has the same counters as one that has rejected a chunk, and never prints HEALTHY.
+    /// </summary>
+    [Test, Long]
+    public void A_verifier_that_is_always_busy_stops_no_rollout()
+    {
+        PlannedRun run = Rollout("bugs: []", "verification", 4, 5, 1);
+        using CheckingOperators operators = new(run.Spec, busyWith: 1);
+        operators.Follow(run);
+        Assert.That((operators.HaveStopped, operators.Passes > 1), Is.EqualTo((false, true)));
+        Assert.That(operators.Readings.Where(one => one.IsHealthy && !one.AsksForLog), Is.Empty);
     }
 
     /// <summary>The nodes follow by synchronization. Three of them would halt finalization.</summary>

@@ -17,6 +17,9 @@ internal sealed class ReplayedNode(Role role, IReadOnlyDictionary<BlockId, SimTi
     private Counters counters = new();
     private bool isDown;
 
+    /// <summary>How many chunks a verifier is still working on at every reading.</summary>
+    public int BusyWith { get; init; }
+
     /// <summary>Whether the process has rejected a chunk.</summary>
     public bool HasRejected => counters.Rejections > 0;
 
@@ -101,7 +104,7 @@ internal sealed class ReplayedNode(Role role, IReadOnlyDictionary<BlockId, SimTi
     {
         Role.Consensus => ScriptedNode.VotingMetrics(counters.Votes, counters.Proposals),
         Role.Collection => Invariant($"collection_proposal_finalized_height{{chain=\"cluster\"}} {clusterHeight}\n"),
-        Role.Verification => ScriptedNode.ChunkMetrics(counters.Approvals, counters.Rejections),
+        Role.Verification => ScriptedNode.ChunkMetrics(counters.Approvals, counters.Rejections + BusyWith),
         _ => "",
     };
 

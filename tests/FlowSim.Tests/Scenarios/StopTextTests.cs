@@ -124,8 +124,24 @@ public sealed class StopTextTests
         Sheet sheet = fleet.Sheet;
         Assert.That(sheet.Step(RestartText.Rechecking).Who, Is.EqualTo("consensus and verification operators"));
         IReadOnlyList<IReadOnlyList<string>> repairs = sheet.Parts.Single(one => one.Question is "Which repair?").Table;
-        Assert.That(repairs.Where(row => row[0].Contains(NodeScripts.Fails)).Select(row => row[1]),
-            Has.One.Contains("does not vote to 0.49.0").And.One.Contains("After a stall: re-verify and finish"));
+        Assert.That(repairs.Single(row => row[0].Contains(NodeScripts.Fails))[1],
+            Does.Contain("does not vote to 0.49.0"));
+        Assert.That(repairs.Single(row => row[0].Contains("'chunk fault'"))[1],
+            Does.Contain("After a stall: re-verify and finish"));
+    }
+
+    /// <summary>The script passes a node whose messages nobody can read, and a busy verifier never passes it.</summary>
+    [TestCase("rolling"), TestCase("protocol-version")]
+    public void The_chain_and_the_log_decide_what_the_script_cannot_see(string strategy)
+    {
+        using RunbookFleet fleet = new(strategy, 10, [7, 7, 3, 3, 2]);
+        Sheet sheet = fleet.Sheet;
+        Assert.That(sheet.Parts.Select(part => part.Answer), Has.One.Contains("cannot see whether other nodes accept"));
+        Assert.That(sheet.Step("Call each batch").Text,
+            Does.Match("Expect: The chain progresses.*does not progress.*reports a chunk fault, stop the restarts"));
+        Assert.That(NodeScripts.Answers.Table.Single(row => row[0].Contains(NodeScripts.Unapproved))[2],
+            Does.Match("'chunk fault'.*counts as HEALTHY"));
+        Assert.That(sheet.Step("Configure the node").Action, Does.Contain("--loglevel info"));
     }
 
     /// <summary>All verifiers reject the chunks of one block.</summary>
