@@ -95,6 +95,9 @@ public sealed partial record BriefOrder(
     /// <summary>Whether the plan is an HCU by a drain.</summary>
     internal bool Drains => Playbook is ByHeight && Timing.Drains;
 
+    /// <summary>Whether the runbook has the steps that prepare, restart and repair nodes.</summary>
+    internal bool HasNodeSteps => Playbook is not BySpork;
+
     /// <summary>Whether nodes leave a version one by one, which is then taken to be faulty.</summary>
     internal bool IsRollingDowngrade => Playbook is NodeByNode and not ByProtocolVersion && Inventory.IsDowngrade;
 

@@ -109,9 +109,15 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         SheetPart[] duties = DutyTables();
         parts.Add(duties[0]);
         if (checks.All is [_, ..] points) parts.Add(new("What must the coordinator know?", "") { Points = points });
+        if (!order.HasNodeSteps)
+        {
+            // A downgrade still runs the script, to choose the root state.
+            if (plan.IsDowngrade) parts.Insert(1, NodeScripts.Answers);
+            return [.. parts, BySpork.Referral, .. duties[1..], .. Activation()];
+        }
+
         parts.AddRange([CommonSteps.Preparation(order), CommonSteps.AfterRestart(order), NodeScripts.Answers]);
         if (plan.InTurns is { } turns) parts.Add(RollingText.Turns(order, plan, turns));
-        if (order.Playbook is BySpork) parts.Add(BySpork.Steps(order));
         HeightSteps? height = order.Playbook is ByHeight ? new(order) : null;
         parts.AddRange(height is null ? RestartText.Part(plan, order.RestartRule) : [height.Upgrade]);
         parts.AddRange([.. duties[1..], .. Activation()]);
@@ -121,7 +127,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
 
     /// <summary>The sections once no node is left to upgrade. A repair still needs its tool, and restarts nodes.
     /// </summary>
-    private SheetPart[] PartsOfLastDay() =>
+    private SheetPart[] PartsOfLastDay() => !order.HasNodeSteps ? Activation() :
     [
         CommonSteps.Preparation(order), .. Activation(), CommonSteps.AfterRestart(order), NodeScripts.Answers,
         .. StallSteps.Parts(order, outcomes),

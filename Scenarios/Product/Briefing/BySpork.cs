@@ -5,8 +5,16 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Briefing;
 
 /// <summary>A spork: all nodes stop, and start again from a new root snapshot.</summary>
+/// <remarks>The simulation replaces every database, so it cannot test the nodes' steps. The runbook leaves them to
+/// Flow's guide. The usual steps do not fit either: a backup has the old chain, and beacon keys come from the
+/// bootstrap files.</remarks>
 internal sealed class BySpork() : Playbook("spork", "the stop")
 {
+    public const string Question = "How to spork?";
+
+    /// <summary>The page "Network Upgrade (Spork) Process" of onflow/docs.</summary>
+    public const string Guide = "https://developers.flow.com/protocol/node-ops/node-operation/network-upgrade";
+
     public override IReadOnlyList<string> Assumed =>
     [
         "Assumed: the new root snapshot is ready when the window ends. Mainnet's sporks since November 2023 took 2.5 "
@@ -21,7 +29,8 @@ internal sealed class BySpork() : Playbook("spork", "the stop")
         "Check the version and root snapshot of each before you start the first.";
 
     public override string Told(BriefOrder order) =>
-        $"All nodes stop, and start again with {order.Inventory.To} once the new root snapshot is ready.";
+        $"All nodes stop, and start again with {order.Inventory.To} on an empty database once the new root snapshot "
+            + "is ready.";
 
     public override IReadOnlyList<Duty> Duties(BriefOrder order) => Everybody(order.Window, order.Window);
 
@@ -38,27 +47,28 @@ internal sealed class BySpork() : Playbook("spork", "the stop")
     public override IReadOnlyList<Chore> Day(BriefOrder order) =>
     [
         .. PlanFor(order).Steps.Select(step => Chore.Of(step, "All nodes",
-            $"Stop the node. Start it with {step.Version} and the new root snapshot once that is announced.",
+            $"Follow Flow's guide with {step.Version}: see '{Question}'",
             $"Stop {order.Clock.Text(step.From)}. The snapshot is expected {order.Clock.Text(step.Until)}",
-            NodeScripts.Passed)),
+            "The node began with an empty database, and finalizes new blocks")),
     ];
 
-    public static SheetPart Steps(BriefOrder order) => new("How to spork?", "")
+    /// <remarks>flow-go reads the root snapshot only if its database has no state (initState in cmd/scaffold.go).
+    /// </remarks>
+    public static SheetPart Referral => new(Question,
+        $"This runbook covers neither the root snapshot nor the nodes' steps. Operators follow Flow's guide: {Guide}")
     {
-        Steps =
+        Points =
         [
-            new("Stop the node", Who.All, "Do so at the time in 'Who does what?', and keep its data.", null,
-                "The node stays offline.", "Turn off what restarts it."),
-            new("Announce the root snapshot", Who.Coordinator, "This runbook does not cover how to make it.", null,
-                $"It is ready {order.Clock.Text(order.Window)}.", "Announce a later time, or cancel."),
-            new("Start the node", Who.All, $"Use {order.Inventory.To} and the new root snapshot.", NodeScripts.State,
-                "HEALTHY, once most nodes have started and loaded their state.", StallSteps.WaitOrGo),
+            ("A spork needs an empty database", "A node that keeps its data ignores the new root snapshot, and "
+                + $"resumes the old chain. {NodeScripts.Check} cannot tell the two chains apart."),
+            ("Live settings", $"The restart erases what set-config has set. The first lines of {NodeScripts.Check} "
+                + "say how to save it."),
         ],
     };
 
     public override string CallOff(BriefOrder order) =>
-        "If the root snapshot is not ready, and only before any node has started from it. All nodes then start again "
-            + "with their current version and data.";
+        "If the root snapshot is not ready, and only before any node has started from it. Flow's guide empties the "
+            + "databases at the stop, so the old chain can then resume only from copies of them.";
 
     public override string InsteadOfFaulty(BriefOrder order) => "Wait for a fixed release.";
 

@@ -29,17 +29,13 @@ internal static class CommonSteps
     };
 
     /// <summary>Whether the preparation stops the execution and verification nodes to copy their data.</summary>
-    /// <remarks>A spork stops sealing on purpose, and replaces every database. A downgrade cannot wait a day, and
-    /// might back up a diverged state.</remarks>
+    /// <remarks>A downgrade cannot wait a day, and might back up a diverged state.</remarks>
     public static bool BacksUp(BriefOrder order) =>
-        order is { Playbook: not BySpork, Plan: { IsDowngrade: false, Steps.Count: > 0 } };
+        order is { HasNodeSteps: true, Plan: { IsDowngrade: false, Steps.Count: > 0 } };
 
-    private static string WhileStarting(Playbook playbook) => playbook switch
-    {
-        ByHeight => "Repeat it while the node starts, or during the planned pause. Then see the table.",
-        BySpork => "Repeat it until most nodes have started. Then see the next table.",
-        _ => "Repeat it while the node starts. Then see the next table.",
-    };
+    private static string WhileStarting(Playbook playbook) => playbook is ByHeight
+        ? "Repeat it while the node starts, or during the planned pause. Then see the table."
+        : "Repeat it while the node starts. Then see the next table.";
 
     /// <summary>A sentence on the nodes whose work the script cannot see, with a leading space; empty for none.
     /// </summary>
@@ -95,7 +91,6 @@ internal static class CommonSteps
             yield return Backup;
         }
 
-        if (order.Playbook is BySpork) yield break;
         if (order.Plan.IsDowngrade) yield return FindBackup(order.Plan);
 
         // The backup's restart may be what first opens an admin port.

@@ -13,7 +13,8 @@ internal sealed class EvidenceSheet(BriefOrder order, IReadOnlyList<Outcome> out
 
     public Sheet Make() => new($"{BriefSheet.TitleOf(order)}: the evidence", new BriefVerdict(order, outcomes).Text,
     [
-        .. new RunSections(order, outcomes).All, Repairs(), .. EmergencyCases.Part(order, trials),
+        .. new RunSections(order, outcomes).All, .. order.HasNodeSteps ? [Repairs()] : (SheetPart[])[],
+        .. EmergencyCases.Part(order, trials),
         .. order is { Comparison: { } compared, Chosen: null } ? [compared.Part] : (SheetPart[])[],
     ], Assumptions());
 

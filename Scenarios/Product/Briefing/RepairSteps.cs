@@ -126,7 +126,8 @@ internal static class RepairSteps
                 + "condition.",
             "Call, and restart no other consensus node.")],
         RunbookStep.Spork => [new("Spork", Who.Governance,
-            "Restart the network from the last sealed block, with a new epoch and new keys.", NodeScripts.State,
+            "Restart the network from the last sealed block, with a new epoch and new keys. Every node needs an empty "
+                + $"database. Operators follow Flow's guide ({BySpork.Guide}).", NodeScripts.State,
             "HEALTHY.", StallSteps.GoThere)],
         _ => [],
     };
@@ -161,7 +162,7 @@ internal static class RepairSteps
                 + "EMPTY_DIR", "'successfully trimmed WAL', and an older checkpoint remains.", Backup);
     }
 
-    private static string Finishing(BriefOrder? order) => IsRolling(order) || order?.Playbook is BySpork
+    private static string Finishing(BriefOrder? order) => IsRolling(order)
         ? "Check every node that was restarted, and every execution node."
         : "Unless the upgrade is called off, give reverted nodes the new or fixed version. A verification node "
             + "re-verifies with it, on another fresh copy of that backup, once the block before the height is sealed. "

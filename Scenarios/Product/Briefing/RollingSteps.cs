@@ -41,13 +41,21 @@ internal static class RollingSteps
     }
 
     /// <summary>The section with which a downgrade begins.</summary>
-    public static SheetPart BeforeDowngrade(BriefOrder order) => BeforeLeaving(order, order.Inventory.To,
-        ReleaseCheck(order),
-        order.Playbook is BySpork
-            ? new("Choose the root state", Who.Coordinator, "Extract it only from a node that matches the last seal.",
+    public static SheetPart BeforeDowngrade(BriefOrder order)
+    {
+        if (order.HasNodeSteps)
+        {
+            return BeforeLeaving(order, order.Inventory.To, ReleaseCheck(order),
+                Decision(order.Plan.Abandoned, order.Inventory.To));
+        }
+
+        // A spork's runbook has no preparation, which otherwise fetches the tool.
+        return BeforeLeaving(order, order.Inventory.To,
+            NodeScripts.FetchTool(Who.Execution, "your node's version", "Call."), ReleaseCheck(order),
+            new("Choose the root state", Who.Coordinator, "Extract it only from a node that matches the last seal.",
                 null, "The node prints HEALTHY or STALLED, or the tool finds no mismatch up to that seal.",
-                "Take another node.")
-            : Decision(order.Plan.Abandoned, order.Inventory.To));
+                "Take another node."));
+    }
 
     /// <summary>The section with which an HCU begins if execution nodes run its release too early.</summary>
     public static SheetPart BeforeRevert(BriefOrder order) => BeforeLeaving(order, order.Plan.Previous,

@@ -26,6 +26,7 @@ internal static class StopText
     /// <summary>The cost of the stops that only a repair makes; empty if their roles can spare a node.</summary>
     public static IEnumerable<(string Name, string Text)> OfRepairs(BriefOrder order)
     {
+        if (!order.HasNodeSteps) yield break;
         IEnumerable<Role> told = Restarting(order).Concat(Copied(order)).Select(needed => needed.Key);
         string[] costs =
         [

@@ -7,7 +7,7 @@ namespace FlowSim.Tests.Scenarios;
 public sealed class ChecklistTests
 {
     [TestCase("hcu", "0.49.0", true), TestCase("hcu", "0.49.0", false), TestCase("protocol-version", "0.49.0", false)]
-    [TestCase("rolling", "0.49.0", false), TestCase("rolling", "0.51.0", false), TestCase("spork", "0.51.0", false)]
+    [TestCase("rolling", "0.49.0", false), TestCase("rolling", "0.51.0", false)]
     public void Steps_are_complete_and_keep_the_live_settings(string strategy, string version, bool drains)
     {
         using RunbookFleet fleet = FleetOn(strategy, version);
@@ -27,13 +27,27 @@ public sealed class ChecklistTests
         Assert.That(sheet.Parts.Select(part => part.Answer), Has.One.Contains("no real node has run it"));
     }
 
-    [TestCase("rolling", "Back up", "Watch sealing"), TestCase("spork", "Stop the node", "Start the node")]
-    [TestCase("spork", "Save the live settings", "Stop the node")]
-    public void A_step_follows_the_one_that_it_needs(string strategy, string first, string second)
+    [Test]
+    public void The_backup_opens_the_port_on_which_sealing_is_watched()
     {
-        using RunbookFleet fleet = FleetOn(strategy, "0.49.0");
-        Assert.That(fleet.Sheet.Steps().Select(step => step.Name).Intersect([first, second]),
-            Is.EqualTo([first, second]));
+        using RunbookFleet fleet = FleetOn("rolling", "0.49.0");
+        string[] inOrder = ["Back up", "Watch sealing"];
+        Assert.That(fleet.Sheet.Steps().Select(step => step.Name).Intersect(inOrder), Is.EqualTo(inOrder));
+    }
+
+    /// <summary>flow-go ignores a root snapshot if its database has a state. A downgrade first chooses the root state.
+    /// </summary>
+    [TestCase("0.49.0", ""), TestCase("0.51.0",
+        "Check every execution node, Fetch the tool, Check the older version, Choose the root state")]
+    public void A_spork_needs_an_empty_database_and_leaves_the_steps_to_the_guide(string version, string steps)
+    {
+        using RunbookFleet fleet = FleetOn("spork", version);
+        Sheet sheet = fleet.Sheet;
+        using StringWriter markdown = new();
+        SheetText.Write(markdown, sheet);
+        Assert.That(string.Join(", ", sheet.Steps().Select(step => step.Name)), Is.EqualTo(steps));
+        Assert.That(markdown.ToString(), Does.Contain("This runbook is a draft").And.Contain("needs an empty database")
+            .And.Contain(" https://developers.flow.com/protocol/node-ops/node-operation/network-upgrade\n"));
     }
 
     [Test]

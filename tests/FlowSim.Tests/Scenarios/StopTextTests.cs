@@ -96,7 +96,7 @@ public sealed class StopTextTests
 
     /// <summary>The last case has no node left to upgrade.</summary>
     [TestCase("hcu", "0.49.0"), TestCase("rolling", "0.49.0"), TestCase("rolling", "0.51.0")]
-    [TestCase("spork", "0.49.0"), TestCase("protocol-version", "0.50.0")]
+    [TestCase("protocol-version", "0.50.0")]
     public void Every_runbook_is_a_draft_and_prepares_its_repairs(string strategy, string version)
     {
         using RunbookFleet fleet = new(strategy, 10, [10, 7, 3, 3, 2], edit: row => row.Replace("0.49.0", version));
