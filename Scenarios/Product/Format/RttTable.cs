@@ -17,19 +17,8 @@ internal sealed class RttTable
     private const long Millisecond = 1_000_000;
     private const long Longest = 1_000_000 * Millisecond;
     private const RegexOptions AnyCase = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
-    private const string Place = @"([ _-]?(region|city|location|name|zone|id))?\z";
 
-    private static readonly Regex From = new($"^((from|source|src|origin|sending|sender)({Place})|region\\z)", AnyCase);
-    private static readonly Regex To =
-        new($"^(to|dest|destination|dst|target|receiving|receiver|regionto){Place}", AnyCase);
     private static readonly Regex FromBelow = new(@"^\W*(to|dest\w*|dst|target)\W+(from|source|src)\b", AnyCase);
-
-    /// <summary>Header patterns for the typical RTT column, in order of preference.</summary>
-    private static readonly Regex[] Values =
-    [
-        new("median|p_?50|50th", AnyCase), new("avg|average|mean", AnyCase),
-        new("^(?!.*(p_?[0-9]|min|max|dev|loss|th\\b)).*(rtt|latency|ping|delay|time|ms|milli|sec)", AnyCase),
-    ];
 
     /// <summary>Labels of summary rows and columns.</summary>
     private static readonly Regex Summary =
@@ -81,8 +70,7 @@ internal sealed class RttTable
 
     public RttMatrix Matrix()
     {
-        for (int row = 0; row < sheet.Rows.Count;)
-            row = PairsFrom(row) ?? GridFrom(row) ?? row + 1;
+        ReadTables();
         if (regions.Count == 0)
             throw sheet.Rows[0][0].At.Error("the header is missing; the first line must have the regions, as in "
                 + "'from\\to_rtt_ms,frankfurt,tokyo', or be 'from,to,ms' with a pair in each line below");
@@ -126,30 +114,36 @@ internal sealed class RttTable
         return all[all.Count / 2];
     }
 
-    /// <summary>Reads a table of region pairs if its header is in this row.</summary>
-    /// <returns>The next unread row, or null.</returns>
-    private int? PairsFrom(int header)
+    private void ReadTables()
     {
-        IReadOnlyList<YamlScalar> names = sheet.Rows[header];
-        int to = IndexOf(names, To);
-        int from = IndexOf(names, From);
-        if (from < 0 || to < 0 || from == to) return null;
-        int value = Values.Select(words => IndexOf(names, words, from, to)).FirstOrDefault(column => column >= 0, -1);
-        if (value < 0)
-            value = Enumerable.Range(0, names.Count).FirstOrDefault(column => column != from && column != to, -1);
-        if (value < 0) throw names[^1].At.Error("the header has no column of times, such as 'ms'");
-        long size = UnitIn(names[value].Text) is > 0 and var own ? own : unit;
+        if (RttPairRows.Find(sheet.Rows) is { } whole)
+        {
+            ReadPairs(whole);
+            return;
+        }
+
+        for (int row = 0; row < sheet.Rows.Count;)
+            row = RttPairs.ByHeadings(sheet.Rows, row) is { } pairs ? ReadPairs(pairs) : GridFrom(row) ?? row + 1;
+    }
+
+    /// <summary>Reads one table of region pairs and returns the next unread row.</summary>
+    private int ReadPairs(RttPairs table)
+    {
+        (int header, int from, int to, int value) = table;
+        IReadOnlyList<YamlScalar>? names = header < 0 ? null : sheet.Rows[header];
+        long size = names is not null && UnitIn(names[value].Text) is > 0 and var own ? own : unit;
         int row = header + 1;
         for (; row < sheet.Rows.Count; row++)
         {
             IReadOnlyList<YamlScalar> cells = sheet.Rows[row];
             if (cells.Count <= Math.Max(from, to)) continue;
-            if (IndexOf(cells, From) >= 0 && IndexOf(cells, To) >= 0) break;
+            if (RttPairs.NamesBothEnds(cells)) break;
             if (Summary.IsMatch(cells[0].Text) && (cells[from].Text.Length == 0 || cells[to].Text.Length == 0))
                 continue;
-            RefuseWider(cells, names.Count);
-            if (value < cells.Count && Nanoseconds(cells[value], size) is { } time)
-                Add(Region(cells[from]), Region(cells[to]), time);
+            if (names is not null) RefuseWider(cells, names.Count);
+            // Joined files repeat their header.
+            if (value >= cells.Count || cells[value].Text == names?[value].Text) continue;
+            if (Nanoseconds(cells[value], size) is { } time) Add(Region(cells[from]), Region(cells[to]), time);
         }
 
         return row;
@@ -180,7 +174,7 @@ internal sealed class RttTable
 
     private static bool HasTimes(IReadOnlyList<YamlScalar> row) =>
         row is [{ Text.Length: > 0 } label, _, ..] && !IsNumber(label)
-        && row.Skip(1).All(cell => IsNumber(cell) || Nothing.IsMatch(cell.Text));
+        && row.Skip(1).All(cell => IsNumber(cell) || IsPlaceholder(cell));
 
     /// <summary>Reads one matrix and returns the next unread row.</summary>
     /// <param name="header">The row of the header.</param>
@@ -238,10 +232,13 @@ internal sealed class RttTable
             first == 0 && HasTimes(row) && Destinations.Contains(KeyOf(row[0])) && !Summary.IsMatch(row[0].Text);
     }
 
-    private static string KeyOf(YamlScalar name) => NameIndex.KeyOf(name.Text);
+    public static string KeyOf(YamlScalar name) => NameIndex.KeyOf(name.Text);
 
-    private static bool IsNumber(YamlScalar cell) =>
+    public static bool IsNumber(YamlScalar cell) =>
         Numeral.IsPlain(cell.Text) || Cell.IsMatch(Keyboard.Typed(cell.Text));
+
+    /// <summary>Whether a cell is empty, or says that nothing was measured.</summary>
+    public static bool IsPlaceholder(YamlScalar cell) => Nothing.IsMatch(cell.Text);
 
     private static void RefuseWider(IReadOnlyList<YamlScalar> row, int width)
     {
@@ -256,7 +253,7 @@ internal sealed class RttTable
 
     /// <summary>Whether a row starts another table: it has names and no numbers.</summary>
     private static bool IsHeader(IReadOnlyList<YamlScalar> row, int first) => row.Count > 2
-        && row.Where((_, i) => i != first).All(cell => !IsNumber(cell) && !Nothing.IsMatch(cell.Text));
+        && row.Where((_, i) => i != first).All(cell => !IsNumber(cell) && !IsPlaceholder(cell));
 
     private int Region(YamlScalar name)
     {
@@ -300,16 +297,6 @@ internal sealed class RttTable
         {
             throw cell.At.Error(e.Message);
         }
-    }
-
-    private static int IndexOf(IReadOnlyList<YamlScalar> names, Regex word, params int[] except)
-    {
-        for (int i = 0; i < names.Count; i++)
-        {
-            if (!except.Contains(i) && word.IsMatch(names[i].Text)) return i;
-        }
-
-        return -1;
     }
 
     /// <summary>The unit that a title or a header names, in nanoseconds; 0 for none.</summary>

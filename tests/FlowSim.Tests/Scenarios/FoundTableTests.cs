@@ -124,6 +124,25 @@ public sealed class FoundTableTests
     public void A_header_says_what_its_times_are(string header, int microseconds) => Assert.That(
         RttMatrix.Read(File($"{header}\na,b,40000")).OneWay[0][1], Is.EqualTo(40_000L * microseconds * 1_000 / 2));
 
+    /// <summary>Each row has the two names, and then the cells, in which RTT stands for the time.</summary>
+    [TestCase("site1,site2,pings,rtt_avg\n", "900,RTT"), TestCase("cty1,cty2,rtt_cnt,rtt_avg\n", "1137833,RTT")]
+    [TestCase("a,b,pings,rtt\n", "900,RTT"), TestCase("from,to,pings,rtt\n", "900,RTT")]
+    [TestCase("from,to,date,pings\n", "2026-01-02,RTT"), TestCase("von,nach,Wert\n", "RTT")]
+    [TestCase("", "RTT"), TestCase(",,ms\n", "RTT"), TestCase("a,b,tool,value\n", "fping,RTT")]
+    [TestCase("Measured,in,2026\nour,own,times\na,b,ms\n", "RTT"), TestCase("tokyo,virginia,ms\n", "RTT")]
+    public void Rows_that_begin_with_two_names_are_pairs(string header, string cells) => Assert.That(
+        Matrix(header + string.Join('\n',
+            Pairs().Select(pair => $"{pair.From},{pair.To},{cells.Replace("RTT", pair.Ms)}"))),
+        Is.EqualTo(Matrix(Plain)));
+
+    [TestCase("p,q,ms\na,a,-\na,b,10\np,q,ms\nb,a,20"), TestCase("target,probe,ms\nb,a,10\na,b,20")]
+    [TestCase("continent,city,a,b\neurope,a,1,10\nasia,b,20,1"), TestCase(",a,b\na,within,10\nb,20,within")]
+    [TestCase(",p,q,value\n0,a,b,10\n1,b,a,20"), TestCase("p,ms,q\na,10,b\nb,20,a")]
+    [TestCase(",a,b,note\na,1,10,checked\nb,20,1,checked")]
+    [TestCase("Measured,in,2026\n,a,b\na,1,10\nb,20,1")]
+    public void Pairs_and_matrices_that_look_alike_are_told_apart(string text) =>
+        Assert.That(Matrix(text), Is.EqualTo(Matrix("from,to,ms\na,b,10\nb,a,20")));
+
     [Test]
     public void Pairs_with_several_times_are_told() => Assert.That(
         RttMatrix.Read(File("from,to,ms\na,b,40\na,b,90\na,b,50")).Notes,
@@ -133,6 +152,9 @@ public sealed class FoundTableTests
     [TestCase("from\\to;a;b\na;1;1.160\nb;1.160;1", "m.csv:2:5: '1.160' may be 1160 or 1.16; write one of them")]
     [TestCase("from\\to,a,b\na,0,8,91,5\nb,91,5,0,7", "m.csv:2:1: this line has 5 cells, but the header has 3")]
     [TestCase("from\\to,a,b\na,1,fast\nb,2,1", "m.csv:2:5: 'fast' is not a number")]
+    [TestCase("p,q,pings,value\na,b,900,40", "m.csv:1:1: cannot tell which column has the round-trip times")]
+    [TestCase("a,b,40\na,c,timeout\nb,c,50", "m.csv:2:5: 'timeout' is not a number")]
+    [TestCase("p,q,ms\na,b,91,5", "m.csv:2:1: this line has 4 cells, but the header has 3")]
     public void What_may_be_meant_otherwise_is_refused(string text, string mistake) => Assert.That(
         () => RttMatrix.Read(File(text)), Throws.TypeOf<ScenarioException>().With.Message.Contains(mistake));
 

@@ -1,0 +1,89 @@
+using FlowSim.Scenarios.Reading;
+using static FlowSim.Scenarios.Format.RttTable;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>Recognizes a table of region pairs by its rows, each with two names and a number, whatever its headings.
+/// </summary>
+/// <param name="rows">The rows of a whole file.</param>
+/// <param name="first">The column of the first name.</param>
+/// <param name="second">The column of the second name.</param>
+internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows, int first, int second)
+{
+    /// <summary>The file's one table of pairs; null if it has a matrix, or headings that name both ends.</summary>
+    public static RttPairs? Find(IReadOnlyList<IReadOnlyList<YamlScalar>> rows)
+    {
+        if (rows.Any(RttPairs.NamesBothEnds)) return null;
+        (int, int)?[] layouts = [.. rows.Where(row => row.Any(IsNumber)).Select(NameColumns)];
+        if (layouts.Length == 0) return null;
+        IGrouping<(int, int)?, (int, int)?> usual = layouts.GroupBy(layout => layout).MaxBy(alike => alike.Count())!;
+        // A matrix can have a few such rows too: a title, or a row with a word on the diagonal.
+        if (usual.Key is not var (first, second) || 2 * usual.Count() <= layouts.Length) return null;
+        return new RttPairRows(rows, first, second).Table();
+    }
+
+    private RttPairs? Table()
+    {
+        HashSet<string> places =
+            [.. rows.Where(IsPair).SelectMany(row => (string[])[KeyOf(row[first]), KeyOf(row[second])])];
+        int header = Header(places);
+        int[] numeric = NumericColumns(header);
+        if (numeric.Length == 0 || rows.Any(row => HeadsMatrix(row, numeric, places))) return null;
+        if (header < 0) return new(header, first, second, numeric is [var only] ? only : throw Ambiguous(0));
+
+        IReadOnlyList<YamlScalar> names = rows[header];
+        // Data frames number their rows under an empty heading. A cell beyond the header is reported with its row.
+        int[] headed = [.. numeric.Where(column => column < names.Count && (column > 0 || names[0].Text.Length > 0))];
+        int time = headed is [var sole] ? sole : RttPairs.TypicalOf(headed, names) ?? throw Ambiguous(header);
+        return RttPairs.AreReversed(names[first], names[second])
+            ? new(header, second, first, time)
+            : new(header, first, second, time);
+    }
+
+    private ScenarioException Ambiguous(int row) => rows[row][0].At.Error(
+        "cannot tell which column has the round-trip times; give it the heading 'ms', as in 'from,to,ms'");
+
+    /// <summary>The columns of a row's first two names; null if it has fewer.</summary>
+    private static (int, int)? NameColumns(IReadOnlyList<YamlScalar> row) =>
+        Enumerable.Range(0, row.Count).Where(column => IsName(row[column])).Take(2).ToArray() is [var one, var other]
+            ? (one, other)
+            : null;
+
+    private static bool IsName(YamlScalar cell) => !IsNumber(cell) && !IsPlaceholder(cell);
+
+    /// <summary>Whether a row has both names, and a number or a placeholder for one.</summary>
+    private bool IsPair(IReadOnlyList<YamlScalar> row) => row.Count > second && IsName(row[first])
+        && IsName(row[second]) && row.Any(cell => cell.Text.Length > 0 && !IsName(cell));
+
+    /// <summary>The first row of words directly above a pair; -1 for none.</summary>
+    private int Header(HashSet<string> places)
+    {
+        bool followsPair = false;
+        for (int row = 0; row + 1 < rows.Count; row++)
+        {
+            IReadOnlyList<YamlScalar> cells = rows[row];
+            followsPair |= IsPair(cells);
+            if (!IsPair(rows[row + 1]) || !MayBeHeader(cells)) continue;
+            // A row such as 'lisbon,osaka,timeout' is a mistake, and must not hide the rows above it.
+            if (!followsPair || !places.Contains(KeyOf(cells[first]))) return row;
+        }
+
+        return -1;
+    }
+
+    private bool MayBeHeader(IReadOnlyList<YamlScalar> row) => row.Count > second && !row.Any(IsNumber)
+        && row.Where((_, column) => column != first && column != second).Any(IsName);
+
+    private int[] NumericColumns(int header)
+    {
+        SortedSet<int> columns = [];
+        foreach (IReadOnlyList<YamlScalar> row in rows.Skip(header + 1).Where(IsPair))
+            columns.UnionWith(Enumerable.Range(0, row.Count).Where(column => IsNumber(row[column])));
+        return [.. columns];
+    }
+
+    /// <summary>A matrix may label its rows twice, as by continent and city. Its places also head its numbers.
+    /// </summary>
+    private static bool HeadsMatrix(IReadOnlyList<YamlScalar> row, int[] numeric, HashSet<string> places) =>
+        numeric.Any(column => column < row.Count && IsName(row[column]) && places.Contains(KeyOf(row[column])));
+}

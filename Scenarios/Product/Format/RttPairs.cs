@@ -1,0 +1,76 @@
+using System.Text.RegularExpressions;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>Where a table with one pair of regions per row has its header, names and times.</summary>
+/// <param name="Header">The row of the headings; -1 if the table has none.</param>
+/// <param name="From">The column of the source.</param>
+/// <param name="To">The column of the destination.</param>
+/// <param name="Time">The column of the round-trip time.</param>
+internal sealed record RttPairs(int Header, int From, int To, int Time)
+{
+    private const RegexOptions AnyCase = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
+    private const string Place = @"([ _-]?(region|city|location|name|zone|id))?\z";
+    private const string Spread = @"p_?[0-9]|min|max|dev|loss|th\b";
+    private const string Tally = @"count(?![a-z])|cnt|samples|pings\z|stamp";
+    private const string Timing = "rtt|latency|ping|delay|time|ms|milli|sec";
+
+    private static readonly Regex Source =
+        new($"^((from|source|src|origin|sending|sender)({Place})|region\\z)", AnyCase);
+    private static readonly Regex Destination =
+        new($"^(to|dest|destination|dst|target|receiving|receiver|regionto){Place}", AnyCase);
+
+    /// <summary>Header patterns for the typical RTT column, in order of preference.</summary>
+    private static readonly Regex[] Typical =
+    [
+        new("median|p_?50|50th", AnyCase), new("avg|average|mean", AnyCase),
+        new($"^(?!.*({Spread}|{Tally})).*({Timing})", AnyCase),
+    ];
+
+    /// <summary>A heading such as "pings", which means times only if no other does.</summary>
+    private static readonly Regex Doubtful = new($"^(?!.*({Spread})).*({Timing})", AnyCase);
+
+    public static bool NamesBothEnds(IReadOnlyList<YamlScalar> row) =>
+        IndexOf(row, Source) >= 0 && IndexOf(row, Destination) >= 0;
+
+    /// <summary>The table whose header is in this row and has words such as "from" and "to"; otherwise null.</summary>
+    public static RttPairs? ByHeadings(IReadOnlyList<IReadOnlyList<YamlScalar>> rows, int header)
+    {
+        IReadOnlyList<YamlScalar> names = rows[header];
+        (int from, int to) = (IndexOf(names, Source), IndexOf(names, Destination));
+        if (from < 0 || to < 0 || from == to) return null;
+        int[] others = [.. Enumerable.Range(0, names.Count).Except([from, to])];
+        if (others.Length == 0) throw names[^1].At.Error("the header has no column of times, such as 'ms'");
+        return new(header, from, to, BestOf(others, names, [.. Typical, Doubtful]) ?? others[0]);
+    }
+
+    /// <summary>The one of the columns whose heading names a typical RTT; null for none.</summary>
+    public static int? TypicalOf(int[] columns, IReadOnlyList<YamlScalar> names) => BestOf(columns, names, Typical);
+
+    /// <summary>Whether one of two headings says that the destination comes first.</summary>
+    public static bool AreReversed(YamlScalar first, YamlScalar second) =>
+        Destination.IsMatch(first.Text) || Source.IsMatch(second.Text);
+
+    /// <summary>The first of the columns whose heading matches the earliest pattern; null for none.</summary>
+    private static int? BestOf(int[] columns, IReadOnlyList<YamlScalar> names, Regex[] patterns)
+    {
+        foreach (Regex pattern in patterns)
+        {
+            int found = Array.FindIndex(columns, column => pattern.IsMatch(names[column].Text));
+            if (found >= 0) return columns[found];
+        }
+
+        return null;
+    }
+
+    private static int IndexOf(IReadOnlyList<YamlScalar> names, Regex word)
+    {
+        for (int i = 0; i < names.Count; i++)
+        {
+            if (word.IsMatch(names[i].Text)) return i;
+        }
+
+        return -1;
+    }
+}
