@@ -17,7 +17,7 @@ internal static class StallSteps
             Steps =
             [
                 new("Report", Who.All, "Send each node's output to the coordinator, and say which are restarting. "
-                        + $"Add the lines of a verification node's log that have {NodeScripts.FaultLines}.",
+                        + $"From a verification node's log, add the lines with {NodeScripts.FaultLines}.",
                     NodeScripts.State, "In a stall, execution nodes add their first unsealed and their newest result.",
                     "If the node has exited or lacks --admin-addr, send the end of its log."),
                 new(Comparing, "execution operators, in a stall",
