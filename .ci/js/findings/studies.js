@@ -20,11 +20,6 @@ const of = (file, scenarios, options = {}) => scenarios.map(scenario => new Stud
   `${path.basename(file, '.yaml')}/${scenario}`,
   ofScenario(options.verb ?? 'run', file, scenario, options.flags ?? []), options));
 
-/** @param {string} strategy
- * @param {string} window */
-const runbook = (strategy, window) => new Study(`runbooks/${strategy}`, ofRunbook(strategy, window),
-  { metrics: ['finality-lost', 'sealing-lost', 'execution-lost'], files: ['runbook.txt', 'scenarios.txt'] });
-
 export const studies = [
   ...of(`${STUDIES}/procedures.yaml`, ['no-emergency'],
     { metrics: ['execution-paused'], files: ['halt-risk.csv'], facts: ['breakEvens'] }),
@@ -111,7 +106,8 @@ export const studies = [
   new Study('templates/rule', ownRule, { files, repeats: 'none',
     metrics: ['recovery-time', 'overshoot', 'wait-to-finality-p99', ...byPeriod('wait-to-finality-p50')] }),
 
-  runbook('hcu', '10m'), runbook('protocol-version', '10m'), runbook('rolling', '1h'),
+  new Study('runbooks/rolling', ofRunbook('rolling', '1h'),
+    { metrics: ['finality-lost', 'sealing-lost', 'execution-lost'], files: ['runbook.txt', 'scenarios.txt'] }),
 ];
 
 /** @param {string} name */

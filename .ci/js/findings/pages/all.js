@@ -14,9 +14,8 @@ import { sealing } from './sealing.js';
 import { software } from './software.js';
 import { drainThreshold, upgrades } from './upgrades.js';
 
-/** @param {string} strategy */
-const runbook = strategy => generated(`docs/examples/next-upgrade-${strategy}.md`, () => {
-  const { files, command } = study(`runbooks/${strategy}`);
+const runbook = generated('docs/examples/next-upgrade-rolling.md', () => {
+  const { files, command } = study('runbooks/rolling');
   const [title, ...rest] = files['runbook.txt'].split('\n\n');
   const origin = `> **An example for [made-up nodes](nodes.csv)**, written by\n> \`${command.text}\`.\n`
     + '> With `--at` it shows clock times.';
@@ -39,5 +38,5 @@ export const pages = [
   }),
   ...Object.entries(topics).map(([name, fillers]) => written(`docs/findings/${name}.md`, fillers)),
   written('docs/evidence.md', model, 'listed'),
-  ...['hcu', 'protocol-version', 'rolling'].map(runbook),
+  runbook,
 ];

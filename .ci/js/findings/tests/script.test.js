@@ -45,7 +45,7 @@ function assertFails(result, ...patterns) {
 }
 
 test('an edited cell, figure or runbook is named, and is written again', t => {
-  const copy = checkout(t), runbook = 'docs/examples/next-upgrade-hcu.md';
+  const copy = checkout(t), runbook = 'docs/examples/next-upgrade-rolling.md';
   copy.edit('docs/findings/flags.md', /^\| Healthy \| /m, '$&1');
   copy.edit('README.md', /become final /, '$&1');
   copy.edit(runbook, /^# Upgrade/, '# Move');
