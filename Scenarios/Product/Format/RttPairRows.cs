@@ -24,11 +24,10 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
 
     private RttPairs? Table()
     {
-        HashSet<string> places =
-            [.. rows.Where(IsPair).SelectMany(row => (string[])[KeyOf(row[first]), KeyOf(row[second])])];
-        int header = Header(places);
+        if (HasMatrixHeader()) return null;
+        int header = Header();
         int[] numeric = NumericColumns(header);
-        if (numeric.Length == 0 || rows.Any(row => HeadsMatrix(row, numeric, places))) return null;
+        if (numeric.Length == 0 || rows.Skip(header + 1).Any(HasNumberForName)) return null;
         if (header < 0) return new(header, first, second, numeric is [var only] ? only : throw Ambiguous(0));
 
         IReadOnlyList<YamlScalar> names = rows[header];
@@ -56,8 +55,10 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
         && IsName(row[second]) && row.Any(cell => cell.Text.Length > 0 && !IsName(cell));
 
     /// <summary>The first row of words directly above a pair; -1 for none.</summary>
-    private int Header(HashSet<string> places)
+    private int Header()
     {
+        HashSet<string> places =
+            [.. rows.Where(IsPair).SelectMany(row => (string[])[KeyOf(row[first]), KeyOf(row[second])])];
         bool followsPair = false;
         for (int row = 0; row + 1 < rows.Count; row++)
         {
@@ -82,8 +83,17 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
         return [.. columns];
     }
 
-    /// <summary>A matrix may label its rows twice, as by continent and city. Its places also head its numbers.
-    /// </summary>
-    private static bool HeadsMatrix(IReadOnlyList<YamlScalar> row, int[] numeric, HashSet<string> places) =>
-        numeric.Any(column => column < row.Count && IsName(row[column]) && places.Contains(KeyOf(row[column])));
+    private bool HasNumberForName(IReadOnlyList<YamlScalar> row) =>
+        row.Count > second && (IsNumber(row[first]) || IsNumber(row[second]));
+
+    /// <summary>A matrix may label its rows twice, as by continent and city. But its regions also head other columns,
+    /// while the headings of pairs occur in no other column.</summary>
+    private bool HasMatrixHeader()
+    {
+        ILookup<string, int> columnsOf = rows.SelectMany(row => row.Index()).Where(cell => IsName(cell.Item))
+            .ToLookup(cell => KeyOf(cell.Item), cell => cell.Index);
+        return rows.Where(row => !IsPair(row)).SelectMany(row => row.Index())
+            .Where(cell => cell.Index != first && cell.Index != second && IsName(cell.Item))
+            .Any(heading => columnsOf[KeyOf(heading.Item)].Any(column => column != heading.Index));
+    }
 }

@@ -141,12 +141,15 @@ internal sealed class RttTable
             if (Summary.IsMatch(cells[0].Text) && (cells[from].Text.Length == 0 || cells[to].Text.Length == 0))
                 continue;
             if (names is not null) RefuseWider(cells, names.Count);
-            // Joined files repeat their header.
-            if (value >= cells.Count || cells[value].Text == names?[value].Text) continue;
+            if (value >= cells.Count || RepeatsHeader(cells)) continue;
             if (Nanoseconds(cells[value], size) is { } time) Add(Region(cells[from]), Region(cells[to]), time);
         }
 
         return row;
+
+        // Joined files do so.
+        bool RepeatsHeader(IReadOnlyList<YamlScalar> cells) =>
+            names is not null && cells.Select(cell => cell.Text).SequenceEqual(names.Select(name => name.Text));
     }
 
     /// <summary>

@@ -138,6 +138,7 @@ public sealed class FoundTableTests
     [TestCase("p,q,ms\na,a,-\na,b,10\np,q,ms\nb,a,20"), TestCase("target,probe,ms\nb,a,10\na,b,20")]
     [TestCase("continent,city,a,b\neurope,a,1,10\nasia,b,20,1"), TestCase(",a,b\na,within,10\nb,20,within")]
     [TestCase(",p,q,value\n0,a,b,10\n1,b,a,20"), TestCase("p,ms,q\na,10,b\nb,20,a")]
+    [TestCase("tool,continent,city,a,b\nfping,europe,a,1,10\nfping,asia,b,20,1")]
     [TestCase(",a,b,note\na,1,10,checked\nb,20,1,checked")]
     [TestCase("Measured,in,2026\n,a,b\na,1,10\nb,20,1")]
     public void Pairs_and_matrices_that_look_alike_are_told_apart(string text) =>
