@@ -48,7 +48,7 @@ public sealed class OperatorsPageTests
             .And.Some.Contains("no chunk in 4 runs could have halted sealing")
             .And.One.Contains(" sealed 1499 && RESTART"), "the table follows the comparison");
         Assert.That(files.PathOf("results/nodes-hcu/watch-height.sh"), Does.Exist);
-        string row = page.Single(line => line.Contains("report a chunk fault", StringComparison.Ordinal));
+        string row = page.Single(line => line.Contains("nodes report a chunk fault", StringComparison.Ordinal));
         Assert.That(row, Does.Contain("Do not roll back the upgrade."));
         string[] evidence = File.ReadAllLines(files.PathOf("results/nodes-hcu/brief-evidence.md"));
         Assert.That(evidence, Has.One.Contains(Sizes.Of("'drain' was set with", full: "drain (this plan)")));
