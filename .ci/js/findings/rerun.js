@@ -3,6 +3,7 @@ import path from 'node:path';
 import { answerIn, extract } from './extract.js';
 import { hashOf, readFolder, rowsOf, writeFolder } from './files.js';
 
+/** @import { Row } from './files.js' */
 /** @import { Program } from './program.js' */
 /** @import { Study } from './study.js' */
 
@@ -49,6 +50,11 @@ async function changesInAllRuns(study, program, out) {
   return [];
 }
 
+/** An undisturbed run has its whole-run value in every period. Repeated alone, it gets no columns by period.
+ * @param {Row} run
+ * @param {string} metric */
+export const valueIn = (run, metric) => run[metric] ?? run[metric.split(':')[0]] ?? '';
+
 /** Repeats the last run, whose set and condition usually differ most from the defaults.
  * @param {Study} study
  * @param {Program} program
@@ -61,8 +67,8 @@ async function changesInOneRun(study, program, out) {
   const run = `seed ${stored.seed} of ${stored.set}@${stored.condition}`;
   if (!now) return [`${run} has no result`];
   if (now.digest !== stored.digest) return [`${run} has another digest`];
-  return Object.keys(stored).filter(metric => (now[metric] ?? '') !== stored[metric])
-    .map(metric => `${run} has ${metric} ${now[metric]}, and not ${stored[metric]}`);
+  return Object.keys(stored).filter(metric => valueIn(now, metric) !== stored[metric])
+    .map(metric => `${run} has ${metric} ${valueIn(now, metric) || 'unmeasured'}, and not ${stored[metric]}`);
 }
 
 /** A study of each scenario file: one that repeats all its runs, or else the first that repeats any.

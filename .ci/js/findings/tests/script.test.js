@@ -6,7 +6,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { test } from 'node:test';
 import { read, readFolder, root, write } from '../files.js';
-import { onePerFile } from '../rerun.js';
+import { onePerFile, valueIn } from '../rerun.js';
 import { Study } from '../study.js';
 
 const PROGRAM = process.env.FLOWSIM_PROGRAM ?? path.join(root, 'flowsim');
@@ -72,6 +72,14 @@ test('another value with the same digest makes a table stale', t => {
   const stored = Object.assign(new Study(STUDY), { folder: copy.at(`docs/data/${STUDY}`) });
   stored.store({ ...stored.files, 'runs.csv': stored.files['runs.csv'].replace(/[^,]+\n$/, '0.5\n') });
   assertFails(copy.call('check'), `${SECTION}.* has history-wrong .*, and not 0.5`);
+});
+
+test('a repeated run has its whole-run value in a period only if it has no column for that', () => {
+  const whole = 'tx-finality-p50', after = `${whole}:after`;
+  assert.equal(valueIn({ [whole]: '5' }, after), '5');
+  assert.equal(valueIn({ [whole]: '5', [after]: '4' }, after), '4');
+  assert.equal(valueIn({ [whole]: '5', [after]: '' }, after), '');
+  assert.equal(valueIn({}, after), '');
 });
 
 test('a quick check repeats one study of each file that has a repeatable one', () => {
