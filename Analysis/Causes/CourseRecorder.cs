@@ -101,6 +101,7 @@ internal sealed class CourseRecorder
     {
         long reached = nodes[node].Executed = (long)height.Value;
         nodes[node].MostExecuted = Math.Max(nodes[node].MostExecuted, reached);
+        nodes[node].Process?.Add(at, reached);
         Compare(node, at);
         if (reached <= course.Executed.Last) return;
         long other = executors.Length == 1 ? reached : 0;
@@ -133,6 +134,7 @@ internal sealed class CourseRecorder
                 return;
             case Notice.Runs runs:
                 Reached(node, runs.Head, at);
+                if (nodes[node].Executes) course.Executions.Add(nodes[node].Process = new(node, runs.Image));
                 break;
             case Notice.Bootstrapped { Head.Height: var head }:
                 nodes[node].Executed = (long)head.Value;
@@ -260,6 +262,9 @@ internal sealed class CourseRecorder
     private record struct Progress(long Finalized, long Executed, long MostExecuted, bool Executes, bool IsBehind,
         bool HasReportedFault, Kind Membership)
     {
+        /// <summary>The heights of an execution node's current process; null without an upgrade.</summary>
+        public ExecutedHeights? Process { get; set; }
+
         public readonly long Height => Executes ? Math.Min(Finalized, Executed) : Finalized;
     }
 }

@@ -42,7 +42,8 @@ internal readonly record struct TimelineEvent(SimTime At, LandmarkKind Kind, int
 /// </remarks>
 internal sealed class RecordedTimeline
 {
-    private const byte Version = 1;
+    /// <summary>The packed format's versions. Only a run with <see cref="Executions"/> needs the second.</summary>
+    private const byte Version = 1, VersionWithExecutions = 2;
 
     public SimTime EndedAt { get; set; }
 
@@ -69,12 +70,16 @@ internal sealed class RecordedTimeline
     /// <summary>The greatest height whose seal any node finalized.</summary>
     public StepSeries Sealed { get; } = new();
 
+    /// <summary>Each process of an execution node, in the order of their starts. Empty without an upgrade, and in
+    /// records of releases before 0.11.0.</summary>
+    public List<ExecutedHeights> Executions { get; } = [];
+
     public StepSeries[] Series => [Views, Leaders, Proposed, Finalized, Executed, Sealed];
 
     /// <summary>Unpacks a course; null for none, and for a later version's.</summary>
     public static RecordedTimeline? Of(byte[]? packed)
     {
-        if (packed is not [Version, ..]) return null;
+        if (packed is not [Version or VersionWithExecutions, ..]) return null;
         using BinaryReader bytes = new(new MemoryStream(packed, 1, packed.Length - 1));
         RecordedTimeline course = new() { EndedAt = new SimTime(bytes.Read7BitEncodedInt64()) };
         long at = 0;
@@ -87,6 +92,8 @@ internal sealed class RecordedTimeline
         }
 
         foreach (StepSeries series in course.Series) series.Read(bytes);
+        int processes = packed[0] is VersionWithExecutions ? bytes.Read7BitEncodedInt() : 0;
+        for (; processes > 0; processes--) course.Executions.Add(ExecutedHeights.Read(bytes));
         while (bytes.BaseStream.Position < bytes.BaseStream.Length) course.Texts.Add(bytes.ReadString());
         return course;
     }
@@ -108,7 +115,7 @@ internal sealed class RecordedTimeline
     {
         using MemoryStream packed = new();
         using BinaryWriter bytes = new(packed);
-        bytes.Write(Version);
+        bytes.Write(Executions is [] ? Version : VersionWithExecutions);
         bytes.Write7BitEncodedInt64(EndedAt.Nanoseconds);
         bytes.Write7BitEncodedInt(Events.Count);
         SimTime last = SimTime.Zero;
@@ -123,6 +130,8 @@ internal sealed class RecordedTimeline
         }
 
         foreach (StepSeries series in Series) series.Write(bytes);
+        if (Executions is not []) bytes.Write7BitEncodedInt(Executions.Count);
+        foreach (ExecutedHeights process in Executions) process.Write(bytes);
         foreach (string text in Texts) bytes.Write(text);
         return packed.ToArray();
     }

@@ -282,6 +282,9 @@ public sealed class Recovery(ObservedCommittee committee)
     /// <summary>When the schedule had recovered, in seconds; null if it has not.</summary>
     internal double? RecoveredAt => views == HoldViews ? since : null;
 
+    /// <summary>For how long the error stayed beyond the band on its first side, before any overshoot.</summary>
+    internal double CatchUpSeconds { get; private set; }
+
     /// <summary>Whether the response to the fault is over, so that a later lead is noise. Recovery alone does not show
     /// that: a slow controller may take longer than <see cref="HoldViews"/> to cross the band.</summary>
     internal bool HasSettled => views == HoldViews && viewsSinceLowest >= HoldViews;
@@ -317,6 +320,7 @@ public sealed class Recovery(ObservedCommittee committee)
         double error = side * slot.MeanError;
         overshoot = Math.Max(overshoot, 0 - error);
         bool isStillBehind = views < HoldViews && error > BandSeconds && overshoot <= BandSeconds;
+        if (isStillBehind) CatchUpSeconds = at - start;
         if (isStillBehind || error < lowest) (lowest, viewsSinceLowest) = (error, 0);
         else viewsSinceLowest++;
         if (views == HoldViews) return;

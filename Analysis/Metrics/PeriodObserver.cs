@@ -103,6 +103,7 @@ internal sealed class PeriodObserver : IMeter
         return periods with
         {
             Curves = WaitCurve.Pack(log.Curves),
+            CatchUpSeconds = run[Recovery.Time.Name] is null ? null : recoveries.CatchUpSeconds,
             HasNewRecovery = run[Recovery.Time.Name] is not null && !(Recovery.StartOf(spec) < end),
         };
     }

@@ -14,6 +14,9 @@ internal sealed class RecoveryTimes(ObservedCommittee committee)
     /// <summary>The run's disturbances, once it has ended.</summary>
     public IReadOnlyList<Disturbance> Disturbances { get; set; } = [];
 
+    /// <inheritdoc cref="RunPeriods.CatchUpSeconds"/>
+    public double? CatchUpSeconds => HasOneStart(Disturbances) ? afterLastFault.CatchUpSeconds : null;
+
     /// <summary>Whether the recovery counts from the last fault that ends, or else from a start off schedule.</summary>
     public static bool HasOneStart(IEnumerable<Disturbance> all) =>
         all.Where(one => one.IsOfConsensus).Select(one => one.Kind).Distinct().ToArray()
