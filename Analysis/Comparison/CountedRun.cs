@@ -42,8 +42,11 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
             : [.. UnobservedNode.Of(run, plan, run.Upgrade!.End, window).Where(node => node.MayDiverge)];
         ExposureRule rule = plan is null ? ExposureRule.Unknown : ExposureRule.Of(plan);
         CaseRisks risks = new(run, plan, rule);
-        WindowedCase[] cases =
-            [.. WindowedCase.Of(run, window, plan, unobserved).Select(one => one with { Risk = risks.Of(one) })];
+        WindowedCase[] cases = [.. WindowedCase.Of(run, window, plan, unobserved).Select(one => one with
+        {
+            Risk = risks.Of(one),
+            Cause = DivergenceReasons.Identify((one.Simulated ?? one).Case, run, plan?.Upgrade),
+        })];
         return new CountedRun(run.Key, cases, halt is { IsInWindow: true }, isCutShort,
             run.Divergence!.FallbackAt <= window.Until, window.HasIncorrectSeal(run.Divergence))
         {

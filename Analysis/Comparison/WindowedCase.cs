@@ -54,6 +54,9 @@ public sealed record WindowedCase(
     /// <inheritdoc cref="CaseRisks.Of"/>
     internal CaseRisk? Risk { get; init; }
 
+    /// <inheritdoc cref="DivergenceReasons.Identify"/>
+    internal DivergenceReason? Cause { get; init; }
+
     /// <summary>The original case in simulated time, if this one was converted to real time.</summary>
     internal WindowedCase? Simulated { get; init; }
 

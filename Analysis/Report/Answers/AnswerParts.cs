@@ -35,12 +35,6 @@ internal sealed record AnswerDetails(IReadOnlyList<string> Sentences, IReadOnlyL
         this with { Notes = [.. Notes.Except(answer.Sets.Select(set => set.InOneText))] };
 }
 
-/// <summary>A row of Sets, Bounds, Assumptions or Next.</summary>
-internal sealed record LabelledLine(string Label, string Text)
-{
-    internal string InOneText => $"{Label}: {Text}";
-}
-
 /// <summary>What an answer needs beyond its result.</summary>
 /// <param name="File">The scenario file, quoted for a shell.</param>
 /// <param name="Options">The options that end every command, each after a space.</param>

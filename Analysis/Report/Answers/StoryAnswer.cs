@@ -34,7 +34,7 @@ internal static class StoryAnswer
     {
         if (claim.Place > ClaimPlace.Answer) return false;
         if (claim.Code is { } code) return code is "divergence" || SymptomClaims.RankOf(code) is not null;
-        return claim.Topic is Topic.Divergence or Topic.Liveness or Topic.Losses
+        return claim.Topic is Topic.Divergence or Topic.Reason or Topic.Liveness or Topic.Losses
             || (claim.Topic is Topic.Study && result.Subject.IsOfUpgrade());
     }
 

@@ -42,6 +42,7 @@ internal static class TopicCatalogue
             HeldRolloutText.Describe(result),
             RollbackText.Of(result),
             new(Topic.Divergence) { Values = RecoveryText.Values(result) },
+            ReasonText.Describe(result),
             ExposureText.Of(result),
             LossClaims.For(result),
             StageBudget.Of(result),

@@ -27,7 +27,7 @@ internal sealed record ChangeChart(IReadOnlyList<ChangeCondition> Conditions) : 
                where facets.Length > 0
                select new ChangeCondition(MetricFormatter.Heading(sets.Key), steps, facets),
         ];
-        string axis = result.TimeCompression is null ? "simulated time (s)" : "simulated time (s), compressed";
+        string axis = TimeChart.TimeAxisFor(isCompressed: result.TimeCompression is not null);
         return conditions is [] ? null : new ChangeChart(conditions) { Axis = axis };
     }
 
@@ -101,7 +101,7 @@ internal sealed record ChangeChart(IReadOnlyList<ChangeCondition> Conditions) : 
 
     private static Series SeriesOf(ScenarioResult result, string set, string condition)
     {
-        string remark = SymptomLabel.Remark(result, set, condition);
+        string remark = SymptomLabel.InLegend(result, set, condition);
         return Series.OfSet(result, set, Series.LabelOf(result, set) + (remark is "" ? "" : $" ({remark})"));
     }
 }

@@ -21,12 +21,15 @@ internal sealed class FigureCharts(ScenarioResult result, JudgedStudy? judged)
             ? new ValueCharts(result, judged).TradeOffs()
             : [];
 
+    /// <summary>The trade-offs that the report shows: none unless the decision is one.</summary>
+    public TradeOff[] DecidingTradeOffs => result.Decision?.Outcome is DecisionOutcome.TradeOff ? TradeOffs : [];
+
     /// <summary>A chart for each metric of a sweep; none without one.</summary>
     public Curves[] Sweep => field ??= HasSets ? SweepCurves.Of(result, judged, Swept()) : [];
 
     public Distribution? Latency => HasSets && result.Arms is [] ? Sets.Latency : null;
 
-    public IEnumerable<Panel?> All => [.. Sweep, Values, .. TradeOffs, Rates?.Headline, Latency];
+    public IEnumerable<Panel?> All => [.. Sweep, Values, .. DecidingTradeOffs, Rates?.Headline, Latency];
 
     /// <summary>The chart that the report shows for another: the values replace a chart that only repeats them.
     /// </summary>

@@ -10,19 +10,16 @@ namespace FlowSim.Analysis.Report.Page;
 /// <param name="Subject">A set that must be drawn, however many there are; null for none.</param>
 internal sealed record Overlay(IReadOnlyList<OverlaidCondition> Conditions, string? Subject) : Panel
 {
-    /// <summary>Gives each set the problems of all its runs.</summary>
+    /// <summary>Gives each set the problems of all its runs, unless all sets share them.</summary>
     public Overlay With(ScenarioResult result)
     {
         return this with { Conditions = [.. Conditions.Select(Remarked)] };
 
-        OverlaidCondition Remarked(OverlaidCondition there)
+        OverlaidCondition Remarked(OverlaidCondition there) => there with
         {
-            string name = result.Conditions.FirstOrDefault(one => one == there.Name, result.Conditions[0]);
-            return there with
-            {
-                Sets = [.. there.Sets.Select(one => one with { Halts = SymptomLabel.Remark(result, one.Set, name) })],
-            };
-        }
+            Sets = [.. there.Sets.Select(one =>
+                one with { Halts = SymptomLabel.InLegend(result, one.Set, there.In(result)) })],
+        };
     }
 }
 
@@ -50,8 +47,28 @@ internal sealed record OverlaidCondition(
         double first = faults.Select(fault => fault[0]).DefaultIfEmpty().Min();
         double from = Math.Max(0, first - (until - first) / 10);
         return new OverlaidCondition(name, from, until, faults,
-            [.. SetOfRuns.Group([.. known.Select(one => one.Run)]).Select(set => OverlaidSet.Of(set, from, until))]);
+        [
+            .. SetOfRuns.Group([.. known.Select(one => one.Run)]).Select(set => OverlaidSet.Of(set, from, until) with
+            {
+                RecoveryStart = RecoveryStart(known.Where(one => one.Run.Key.Set == set.Name)),
+            }),
+        ]);
     }
+
+    /// <summary>The condition as a result names it.</summary>
+    public string In(ScenarioResult result) =>
+        result.Conditions.FirstOrDefault(one => one == Name, result.Conditions[0]);
+
+    /// <summary>The seconds and values of one of a set's series, where it has values.</summary>
+    public IEnumerable<double[]> PointsOf(IReadOnlyList<double?> series) =>
+        from point in series.Index()
+        where point.Item is not null
+        select (double[])[From + point.Index * (Until - From) / (series.Count - 1), point.Item!.Value];
+
+    private static double? RecoveryStart(IEnumerable<(Measurement Run, RunSpec? Spec)> runs) =>
+        runs.Select(one => new ControllerRun(one.Run, one.Spec).RecoveryStart).Distinct().ToArray() is [var common]
+            ? common
+            : null;
 }
 
 /// <summary>One set's means at evenly spaced times; null where one of its runs has no block yet, or no more.</summary>
@@ -63,6 +80,9 @@ internal sealed record OverlaidSet(
     string Set, int Runs, double? Target, IReadOnlyList<double?> Errors, IReadOnlyList<double?> ViewTimes, string Halts)
 {
     private const int Steps = 160;
+
+    /// <summary>The second from which the recovery time counts; null unless it is the same in all runs.</summary>
+    internal double? RecoveryStart { get; init; }
 
     public static OverlaidSet Of(SetOfRuns set, double from, double until)
     {

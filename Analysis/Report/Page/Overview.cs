@@ -197,7 +197,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
         Overview usual = figures.Sets.Whole(pictures.OfType<Lanes>().FirstOrDefault(), figures.Sweep);
         if (result.Curve is not null) return usual;
         IEnumerable<Overlay> schedules = pictures.OfType<Overlay>().Select(one => one.With(result));
-        Panel[] first = [.. schedules, .. figures.Sweep is [] ? figures.TradeOffs : []];
+        Panel[] first = [.. schedules, .. figures.Sweep is [] ? figures.DecidingTradeOffs : []];
         return first is [] ? usual : usual with { Charts = first, More = [.. usual.Charts, .. usual.More] };
     }
 
@@ -211,7 +211,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
             settings = settings with { Recommended = column, Badge = SetBadge.Of(result, taken) };
         }
 
-        return From([settings, .. figures.TradeOffs, figures.Values, figures.Sets.Differences]);
+        return From([settings, .. figures.DecidingTradeOffs, figures.Values, figures.Sets.Differences]);
     }
 
     private static Heatmap? Scores(ScenarioResult result) => result.Scoreboard.Count == 0 ? null : new Heatmap(

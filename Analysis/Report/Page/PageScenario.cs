@@ -39,9 +39,6 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     [JsonInclude]
     internal Triage? Triage { get; init; }
 
-    [JsonInclude]
-    internal bool IsOneRun { get; init; }
-
     /// <summary>The Details tab.</summary>
     [JsonInclude]
     internal AnswerDetails? Details { get; init; }
@@ -49,6 +46,12 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     /// <summary>The main charts, and the cards of <see cref="Subject"/>.</summary>
     [JsonInclude]
     internal Overview? Overview { get; init; }
+
+    /// <summary>The picture of the Answer tab and of the file's overview; null if nothing was measured.</summary>
+    [JsonInclude]
+    internal Panel? Main { get; init; }
+
+    internal RecordedRuns Recorded { get; init; } = RecordedRuns.None;
 
     /// <summary>The divergences behind the rates; null without an upgrade.</summary>
     [JsonInclude]
@@ -85,7 +88,7 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
         string[] favoured = [.. statement.Favoured.Select(new ArmLabels(result).SetOf).OfType<string>()];
         IReadOnlyList<string> leading = favoured.Length > 0 ? favoured : result.Sets;
         string? rival = result.Sets.Take(1).Contains(Subject) ? null : Subject;
-        Overview overview = Budget.AddedTo(Overview.Of(result, judged, Pictures), result, rival);
+        Overview charts = Overview.Of(result, judged, Pictures), overview = Budget.AddedTo(charts, result, rival);
         if (Subject is not null && judged is not null) overview = overview.About(Subject, result, judged);
         SubjectText? own = Subject is null || judged is null ? null
             : SubjectText.Of(result, judged, overview, favoured.FirstOrDefault());
@@ -94,7 +97,6 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
         return this with
         {
             OfSubject = own,
-            IsOneRun = result.Runs == 1,
             Failures = statement.Failures,
             Parts = PageAnswer.Of(statement.Parts),
             Codes = [.. ProblemRows.InOrder(statement.Diagnostics).Select(one => one.Code)],
@@ -102,6 +104,7 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
             Answer = [statement.Answer, .. statement.Details],
             Against = statement.Drawbacks.Count == 0 ? null : string.Join(' ', statement.Drawbacks.Take(2)),
             Details = details with { Tables = [.. details.Tables, .. byRole] },
+            Main = MainPicture.Choose(result, charts, Recorded),
             Overview = overview with { More = [] },
             Pictures =
             [

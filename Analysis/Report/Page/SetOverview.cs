@@ -185,7 +185,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     private LatencyCurve CurveOf(Series series, string set, string condition)
     {
         bool isTested = !result.IsCancelled(set, condition);
-        ChartRow row = new ChartRow(series.Name, "", []).With(SymptomLabel.In(result, set, condition));
+        ChartRow row = new ChartRow(series.Name, "", []).With(SymptomLabel.InLegend(result, set, condition));
         row = SetBadge.Ranked(result, set, row);
         string remark = isTested ? ChartRow.Joined(row.Badge, row.Problems) : OverrideText.NotTested;
         return CurveOf(remark is "" ? series : series with { Name = $"{series.Name} ({remark})" },

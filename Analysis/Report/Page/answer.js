@@ -132,40 +132,75 @@ const listPart = (name, lines) => lines.length === 0 ? [] : [
     element('dl', {}, ...lines.flatMap(({ label, text }) => [element('dt', {}, label), element('dd', {}, text)])))];
 
 /**
- * The nodes of a scenario's worst run at its key chapter; none for a run without its course.
- * @param {Scenario} scenario
- * @returns {Tab[]}
- */
-const keyMoment = (scenario, sizes = stageSizes.usual) => runsOf(scenario).slice(0, 1).flatMap(run => {
-  if (!run.played) return [];
-  const { at, time } = run.played.chapters[run.played.opens];
-  return { title: `The nodes at ${time}`, hint: '', draw: host => {
-    const nodes = element('div', { class: 'nodes', inert: '' }), still = { ...run, played: undefined };
-    const now = run.all.map(node => ({ ...node, states: [stateAt(node, at)] }));
-    host.append(nodes, stageLegend([{ ...still, all: now }], host.clientWidth));
-    drawStage(nodes, still, () => {}, sizes)(at, [], undefined);
-  } };
-});
-
-/** Whether a scenario is a single run of an upgrade. @param {Scenario} scenario */
-const isStory = scenario => Boolean(scenario.isOneRun && scenario.divergences);
-
-/**
- * The picture that shows what a table cannot: the nodes of a single run, a course over time, a map or an expected
- * range. Most studies have none.
+ * A scenario's main picture. One that an earlier release left in the report has its first chart instead.
  * @param {Scenario} scenario
  */
 const mainPicture = scenario => {
-  const chart = /** @type {Panel & Partial<Intervals> | undefined} */ (scenario.overview?.charts[0]);
-  if (isStory(scenario)) return keyMoment(scenario);
-  if (!chart) return [];
-  const tradeOffs = scenario.overview?.charts.filter(one => one.kind === 'tradeoff') ?? [];
-  if (tradeOffs.length > 0) return pagesOf(tradeOffs, scenario);
-  const facets = chart.facets?.filter(facet => (facet.band?.low || facet.band?.high) && !facet.isDifference) ?? [];
-  if (facets.length > 0) return kinds[chart.kind]({ ...chart, facets }, scenario);
-  const isShown = ['overlay', 'lagchart', 'changechart', 'lanes', 'map'].includes(chart.kind)
-    || !scenario.parts?.results;
-  return isShown ? pagesOf([chart], scenario).slice(0, 1) : [];
+  const chart = scenario.main === undefined ? scenario.overview?.charts[0] : scenario.main;
+  return pagesOf(chart ? [chart] : [], scenario).slice(0, 1);
+};
+
+/**
+ * Draws the main picture so that it ends with the first screen, unless that leaves it too little room.
+ * @param {HTMLElement} host
+ * @param {number} least The least height of its plot.
+ * @param {() => void} draw
+ */
+const fitToScreen = (host, least, draw) => {
+  const room = innerHeight - (host.getBoundingClientRect().top + scrollY) - 8;
+  /** @param {number} height */
+  const drawAt = height => {
+    host.style.setProperty('--room', `${Math.max(least, Math.floor(height))}px`);
+    host.replaceChildren();
+    draw();
+  };
+  // A phone scrolls anyway, and on paper the height of the screen means nothing.
+  if (isNarrow() || matchMedia('print').matches) {
+    drawAt(isNarrow() ? 340 : 290);
+    return;
+  }
+  const wanted = Math.min(room - 20, Math.max(480, 0.8 * host.clientWidth));
+  drawAt(wanted);
+  // A picture's heading and caption are measured only once it is drawn.
+  if (host.offsetHeight > room) drawAt(wanted - (host.offsetHeight - room));
+};
+
+/**
+ * Fills the column beside the picture with the parts that follow the Answer, for as long as they fit its width. If
+ * Results do not, a short Answer stands above the picture instead.
+ * @param {HTMLElement} host
+ * @param {HTMLElement} lead
+ * @param {HTMLElement} words The column.
+ */
+const arrangeLead = (host, lead, words) => {
+  const sections = [...host.querySelectorAll('section')], places = sections.map(one => one.parentElement);
+  /** @param {HTMLElement} section */
+  const fits = section => {
+    words.append(section);
+    layOutTables(section);
+    const narrowed = [...section.querySelectorAll('.narrow, .stacked')];
+    for (const one of narrowed) one.classList.remove('narrow', 'stacked', 'tight', 'turned');
+    return narrowed.length === 0;
+  };
+  /** Undoes the move of the last parts, from an index on. @param {number} first */
+  const putBack = first => sections.slice(first).forEach((section, i) => {
+    const place = places[first + i];
+    if (section.id === 'sets') lead.after(section);
+    else place?.append(section);
+  });
+
+  const results = sections.findIndex(one => one.id === 'results');
+  if (results >= 0 && !fits(sections[results])) lead.classList.add('even');
+  const hasRoom = results < 0 || fits(sections[results]);
+  putBack(0);
+  if (!hasRoom) {
+    lead.classList.replace('even', 'above');
+    if (words.offsetHeight <= 0.3 * innerHeight) return;
+    lead.classList.remove('above');
+  }
+  const isFull = () => words.getBoundingClientRect().bottom + scrollY > innerHeight - 60;
+  const end = sections.findIndex(section => isFull() || !fits(section));
+  if (end >= 0) putBack(end);
 };
 
 /**
@@ -173,28 +208,30 @@ const mainPicture = scenario => {
  * @returns {Tab[]} None without an answer.
  */
 const answerTab = scenario => {
-  const { errors, answer, results, problems, bounds = [], assumptions, next } = partsOf(scenario);
+  const { errors, answer, results, problems, sets = [], bounds = [], assumptions, next } = partsOf(scenario);
   const { overview, ofSubject } = scenario;
   /** @type {(texts: string[], attributes: Attributes) => HTMLElement} */
   const paragraphs = (texts, attributes) => element('div', attributes, ...answerLines(texts));
+  const pictures = mainPicture(scenario);
   /** @param {HTMLElement} host */
   const draw = host => {
-    const charts = element('div', { class: 'charts' });
-    // In `watch`, the cards and the chart follow the Answer.
+    // In `watch`, the cards and the picture follow the Answer, at full width.
     const isLive = overview && scenario.parts && overview.numbers.length > 0;
     const own = ofSubject ? [ofSubject.headline, ...ofSubject.drawbacks] : [];
-    host.append(paragraphs(errors, { id: 'errors', class: 'bad' }), paragraphs(answer, { id: 'answer' }),
-      ...isLive ? [statsOf(overview), charts, paragraphs(own, { id: 'subject' })] : [],
-      ...!isLive && isStory(scenario) ? [charts] : [],
-      ...listPart('Sets', partsOf(scenario).sets ?? []),
+    const words = element('div', { class: 'said-first' }, paragraphs(errors, { id: 'errors', class: 'bad' }),
+      paragraphs(answer, { id: 'answer' }), ...isLive ? [statsOf(overview)] : []);
+    const picture = element('div', { class: 'charts main' }), isBeside = pictures.length > 0 && !frameElement;
+    const lead = element('div', { class: isBeside ? 'lead' : 'lead above' }, words, picture);
+    host.append(lead, ...isLive ? [paragraphs(own, { id: 'subject' })] : [], ...listPart('Sets', sets),
       element('div', { class: 'tables' },
         ...tablePart('Results', results, scenario), ...tablePart('Problems', problems, scenario)),
-      ...listPart('Bounds', bounds), ...isLive || isStory(scenario) ? [] : [charts],
-      ...listPart('Assumptions', assumptions), ...listPart('Next', next));
+      ...listPart('Bounds', bounds), ...listPart('Assumptions', assumptions), ...listPart('Next', next));
+    if (isBeside && !isNarrow()) arrangeLead(host, lead, words);
     layOutTables(host);
-    drawCards(charts, isLive && !scenario.divergences ? pagesOf(overview.charts, scenario) : mainPicture(scenario));
+    fitToScreen(picture, 230, () => drawCards(picture, pictures));
   };
   const hint = problems?.rows.some(row => row.cells.some(cell => cell.run))
     ? 'A count in Problems opens such a run.' : '';
-  return scenario.parts || answer.length > 0 ? [{ title: 'Answer', hint, isBare: true, draw }] : [];
+  const hints = [pictures[0]?.hint, hint].filter(Boolean).join(' ');
+  return scenario.parts || answer.length > 0 ? [{ title: 'Answer', hint: hints, isBare: true, draw }] : [];
 };

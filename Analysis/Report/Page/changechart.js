@@ -11,7 +11,7 @@
  * @param {Scenario} scenario
  */
 kinds.changechart = (panel, scenario) => {
-  const left = 62, right = 14, gap = 16, lowest = 130, stripHeight = 96, mostCurves = 15;
+  const left = 62, right = 14, gap = 16, lowest = 130, stripHeight = 96, mostLabels = 4, mostCurves = 15;
 
   /**
    * A line that breaks where nothing completed. A lone point is a short dash.
@@ -45,7 +45,19 @@ kinds.changechart = (panel, scenario) => {
     const y = scaleOf([0, ...curves.flatMap(curve => curve.unfinished).flatMap(share => share ?? [])],
       top + stripHeight, top + gap);
     return [...steps.flatMap(step => marksOf(step, x, y)), yAxis(y, x.from, x.to, 'unfinished (%)'),
-      ...curves.map(curve => lineOf({ ...curve, values: curve.unfinished }, x, y))];
+      ...curves.map(curve => lineOf({ ...curve, values: curve.unfinished }, x, y)),
+      ...readoutOver(x, y, 'unfinished (%)', curves.map(curve => readingOf(curve, curve.unfinished)))];
+  };
+
+  /** @type {(curve: ChangeCurve, values: (number | null)[]) => Reading} */
+  const readingOf = ({ series, seconds }, values) => ({ name: labelRows(series.name)[0],
+    style: colourClass(series.colour), valueAt: at => values[Math.floor(at / seconds)] ?? null });
+
+  /** @type {(curves: ChangeCurve[], x: Scale, y: Scale) => SVGElement[]} */
+  const labelsOf = (curves, x, y) => {
+    const labels = labeller(x, y, curves.map(({ seconds, values }) => values.flatMap((value, i) =>
+      value === null ? [] : [/** @type {Pixel} */ ([x.at((i + 0.5) * seconds), y.at(value)])])));
+    return curves.flatMap(({ series }, i) => labels.onLine(labelRows(series.name), i, colourClass(series.colour)));
   };
 
   /** @type {(step: number[], x: Scale, y: Scale) => SVGElement[]} */
@@ -70,7 +82,11 @@ kinds.changechart = (panel, scenario) => {
     const stripsOver = count => stripHeight * strips.slice(0, count).filter(own => own.length > 0).length;
     /** @type {(x: number, y: number) => SVGElement} */
     const symbol = (x, y) => marker(1, x, y, true);
-    const legend = legendOf([...shown.map(({ series }) => styleKey(series.name, `curve ${colourClass(series.colour)}`)),
+    // A few lines are labelled in the first facet. The legend has all others.
+    const labelled = shown.length > mostLabels ? [] : drawn[0].filter(one => one.values.some(value => value !== null));
+    const unlabelled = shown.filter(({ set }) => !labelled.some(one => one.set === set));
+    const legend = legendOf([
+      ...unlabelled.map(({ series }) => styleKey(series.name, `curve ${colourClass(series.colour)}`)),
       ...drawn.flat().some(curve => curve.dropouts.length > 0) ? [{ text: 'runs drop out of the mean', symbol }] : [],
       styleKey('disturbance', 'target'),
       ...steps.some(([start, end]) => end > start) ? [styleKey('while it lasts', 'fault')] : []], room.width);
@@ -85,6 +101,8 @@ kinds.changechart = (panel, scenario) => {
       const y = scaleOf(values, top + each, top + gap);
       return [...steps.flatMap(step => marksOf(step, x, y)), yAxis(y, x.from, x.to, facet.axis),
         ...own.flatMap(curve => [lineOf(curve, x, y), ...dropoutsOf(curve, x, y)]),
+        ...i === 0 ? labelsOf(labelled, x, y) : [],
+        ...readoutOver(x, y, facet.axis, own.map(curve => readingOf(curve, curve.values))),
         ...strips[i].length > 0 ? stripOf(strips[i], steps, x, top + each) : []];
     });
     host.append(fill(chartOf(room.width, bottom + axisHeight, `Latency of each set over time, ${name}.`),

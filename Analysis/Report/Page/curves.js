@@ -9,6 +9,8 @@ kinds.curves = (panel, scenario) => {
   const left = 50, gap = 14, titleHeight = panel.facets[0].title ? 21 : 0;
   const marks = panel.facets.flatMap(facet => facet.rows).flatMap(row => row.marks);
   const values = panel.facets.flatMap(extentOf);
+  // A single facet has room to label its lines directly. Several share a legend.
+  const hasOneFacet = panel.facets.length === 1;
 
   /** @type {Key['symbol']} */
   const symptomRing = (cx, cy) => shape('circle', { cx, cy, r: 8, class: 'wrong' });
@@ -28,6 +30,15 @@ kinds.curves = (panel, scenario) => {
       free = x + half;
       return [shape('text', { x, y, 'text-anchor': 'middle' }, label)];
     });
+  };
+
+  /** @type {(points: { mark: Mark, x: number }[], x: Scale, y: Scale) => SVGElement[]} */
+  const lineLabels = (points, x, y) => {
+    const lines = panel.series.map((_, i) => points.filter(point => point.mark.series === i)
+      .map(point => /** @type {Pixel} */ ([point.x, y.at(point.mark.value)])));
+    const labels = labeller(x, y, lines, lines.flat());
+    return panel.series.flatMap(({ name, colour }, i) =>
+      labels.onLine(name ? labelRows(described(scenario, name, 240)) : [], i, colourClass(colour)));
   };
 
   /**
@@ -70,7 +81,7 @@ kinds.curves = (panel, scenario) => {
           marker(colour, x, y.at(mark.value), mark.isCensored, radius),
           ...mark.sign ? [shape('text', { x: x + 8, y: y.at(mark.value) - 4 }, mark.sign)] : [],
           ...mark.symptoms ? [symptomRing(x, y.at(mark.value))] : []);
-      }));
+      }), ...hasOneFacet ? lineLabels(points, scaleOf([], from, to), y) : []);
   };
 
   /** @param {HTMLElement} host */
@@ -79,7 +90,7 @@ kinds.curves = (panel, scenario) => {
     const narrowest = Math.max(110, ...facets.map(facet => widthOf(facet.title, 14, true))) + gap;
     const lines = Math.ceil(count / Math.max(1, Math.floor((width - left + gap) / narrowest)));
     const across = Math.ceil(count / lines), legend = legendOf([
-      ...panel.series.filter(series => series.name).map(series => seriesKey(scenario, series, width - 22)),
+      ...panel.series.filter(series => series.name && !hasOneFacet).map(one => seriesKey(scenario, one, width - 22)),
       ...bandKeys(facets), ...censoredKeys(marks),
       ...marks.some(mark => mark.symptoms) ? [{ text: 'symptoms', symbol: symptomRing }] : []], width);
     const each = Math.max(240 + titleHeight, Math.floor((height - legend.height) / lines));

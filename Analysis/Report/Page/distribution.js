@@ -21,17 +21,16 @@ kinds.distribution = (panel, scenario) => {
   /** @param {HTMLElement} host */
   const draw = host => {
     const { width, height } = roomIn(host), bottom = height - axisHeight;
-    const legend = legendOf(panel.curves.map(({ series, seconds }) => ({
-      text: described(scenario, series.name + (isCut(seconds) ? ' (censored)' : ''), width - 32),
-      symbol: (x, y) => shape('path', { d: `M${x - 14} ${y}h28`, class: `curve ${colourClass(series.colour)}`,
-        'stroke-dasharray': dash(series.colour) }),
-    })), width, 28);
+    const drawn = panel.curves.filter(curve => curve.seconds.length > 0);
+    // A set without a curve cannot be labelled directly.
+    const legend = legendOf(panel.curves.filter(curve => !drawn.includes(curve))
+      .map(({ series }) => seriesKey(scenario, series, width - 22)), width);
     const x = scaleOf([...panel.curves.flatMap(curve => curve.seconds), ...panel.spans ?? []],
       left, width - right, 0.04);
     const y = scaleOf([0, 100], bottom, legend.height + 6, 0), chart = chartOf(width, height, panel.title);
     chart.append(legend.group, yAxis(y, left, width - right, 'percentile'),
       xAxis(x, y.to, bottom, 'finality latency (s)', width));
-    for (const { series, seconds } of panel.curves.filter(curve => curve.seconds.length > 0)) {
+    for (const { series, seconds } of drawn) {
       const points = seconds.map((value, i) => ({ value, percent: Math.round(1000 * panel.shares[i]) / 10 }));
       chart.append(shape('path',
         { class: `curve ${colourClass(series.colour)}`, 'stroke-dasharray': dash(series.colour),
@@ -43,6 +42,11 @@ kinds.distribution = (panel, scenario) => {
           marker(series.colour, x.at(value), y.at(percent), false, 4)));
       }
     }
+    const labels = labeller(x, y,
+      drawn.map(({ seconds }) => seconds.map((value, i) => [x.at(value), y.at(100 * panel.shares[i])])));
+    chart.append(...drawn.flatMap(({ series, seconds }, i) => labels.onLine(
+      [...labelRows(described(scenario, series.name, 240)), ...isCut(seconds) ? ['censored'] : []], i,
+      colourClass(series.colour))));
     host.append(chart);
   };
 

@@ -10,7 +10,7 @@
  * @param {Scenario} scenario
  */
 kinds.lagchart = (panel, scenario) => {
-  const left = 52, right = 14, isCrowded = scenario.sets.length > 6;
+  const isCrowded = scenario.sets.length > 6;
 
   /** @param {HTMLElement} host */
   const draw = host => {
@@ -20,25 +20,19 @@ kinds.lagchart = (panel, scenario) => {
     host.parentElement?.querySelector('h2')
       ?.after(selector('Condition', names, chosen, at => { scenario.state.lag = names[at]; }));
     const room = roomIn(host, ...isCrowded ? setToggles(scenario) : []);
-    const legend = legendOf([
-      ...sets.map(one => styleKey(one.set + (one.losses && ` (${one.losses})`),
-        `curve ${colourOf(scenario, one.set)}`)),
-      styleKey('load step', 'fault')], room.width);
-    const height = legend.height + (isNarrow() ? 220 : Math.max(130, room.height - legend.height));
-    const ends = [...all.map(one => one.seconds * one.lags.length), ...steps.map(([, end]) => end)];
-    const x = scaleOf([0, ...ends], left, room.width - right, 0);
-    const y = scaleOf([0, 1, ...sets.map(one => Math.max(...one.lags))], height - axisHeight, legend.height + 6);
-    /** @param {LagCurve} one */
-    const curve = one => shape('path', {
-      d: lineThrough(one.lags.map((value, i) => ({ view: (i + 0.5) * one.seconds, value })), x, y.at),
-      class: `curve ${colourOf(scenario, one.set)}` }, shape('title', {}, one.set));
+    const height = isNarrow() ? 260 : Math.max(170, room.height);
+    /** @type {TimeLine[]} */
+    const lines = sets.map(({ set, seconds, lags, losses }) => ({
+      name: set, pen: { look: 'set', colour: Math.max(0, scenario.sets.indexOf(set)) },
+      label: [set, losses].filter(Boolean), points: lags.map((lag, i) => [(i + 0.5) * seconds, lag]),
+    }));
+    const until = Math.max(...all.map(one => one.seconds * one.lags.length), ...steps.map(([, end]) => end));
     host.append(fill(chartOf(room.width, height, `Sealing lag of each set over time, ${name}.`),
-      { 'data-subject': name }, [
-        legend.group,
-        ...steps.map(([start, end]) => shape('rect',
-          { x: x.at(start), y: y.to, width: x.at(end) - x.at(start), height: y.from - y.to, class: 'fault wash' })),
-        xAxis(x, y.to, y.from, 'simulated time (s)', room.width), yAxis(y, x.from, x.to, 'sealing lag (blocks)'),
-        ...sets.map(curve)]));
+      { 'data-subject': name }, [timePane({
+        name, axis: 'sealing lag (blocks)', timeAxis: 'simulated time (s)', unit: '', from: 0, until, lines,
+        spans: [0, 1], zone: null, callouts: [], strips: [], notes: [],
+        bands: steps.map(([from, end]) => ({ from, until: end, label: 'load step' })),
+      }, room.width, height)]));
   };
 
   return [{ title: 'Sealing lag', heading: 'Sealing lag over time (run with the median peak)', draw,

@@ -54,7 +54,10 @@ kinds.overlay = (panel, scenario) => {
         ...sets.map((one, i) => shape('path', { d: lineThrough(points[i], x, y.at),
           class: `curve ${colourOf(scenario, one.set)}` }, shape('title', {}, one.set))),
         ...peak.value > y.high ? [shape('text', { x: Math.min(x.at(peak.view), x.to - 50), y: y.to + 16,
-          class: 'halo' }, `↑ ${number(peak.value)} s`)] : []));
+          class: 'halo' }, `↑ ${number(peak.value)} s`)] : [],
+        ...readoutOver(x, y, label, sets.map((one, i) => ({ name: one.set, style: colourOf(scenario, one.set),
+          valueAt: interpolated(points[i].map(point => [point.view, point.value])) })),
+        value => `${number(value)} s`)));
     });
     host.append(chart);
   };

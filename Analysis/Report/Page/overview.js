@@ -139,10 +139,6 @@ const showFile = (scenarios, check) => {
   }];
   showTabs([...first, ...pagesOf(check?.more ?? [], none), {
     title: 'Scenarios', hint: '', isBare: true,
-    draw: host => {
-      const list = host.appendChild(element('ul', { class: 'scenarios' }));
-      for (const one of new Set([...changed, ...unexpected, ...scenarios])) drawSummary(list, one);
-      layOutTables(list);
-    },
+    draw: host => drawSummaries(host, [...new Set([...changed, ...unexpected, ...scenarios])]),
   }]);
 };

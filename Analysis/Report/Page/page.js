@@ -26,7 +26,7 @@
  * @property {Panel[]} pictures
  * @property {Panel | null} beside
  * @property {Triage | null} [triage]
- * @property {boolean} [isOneRun]
+ * @property {Panel | null} [main] Absent in a scenario that an earlier release left in the report.
  * @property {Overview | null} [overview]
  * @property {Details | null} [details]
  * @property {DivergenceList | null} [divergences]

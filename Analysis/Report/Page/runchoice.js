@@ -17,11 +17,11 @@ const chooseRun = (scenario, run) => Object.assign(timelineState(scenario), {
 });
 
 /**
- * Whether the report has a run.
+ * A run as the report has it, if it does.
  * @param {Scenario} scenario
  * @param {RunKey} run
  */
-const hasReplay = (scenario, run) => runsOf(scenario).some(one => one.set === run.set && one.seed === run.seed
+const replayOf = (scenario, run) => runsOf(scenario).find(one => one.set === run.set && one.seed === run.seed
   && (one.scenario ?? scenario.name) === (run.scenario ?? scenario.name));
 
 /**
@@ -30,7 +30,7 @@ const hasReplay = (scenario, run) => runsOf(scenario).some(one => one.set === ru
  * @param {RunKey} run
  */
 const openRun = (scenario, run) => {
-  if (!hasReplay(scenario, run)) return tell('This command tells the story of such a run:', runCommand(scenario, run));
+  if (!replayOf(scenario, run)) return tell('This command tells the story of such a run:', runCommand(scenario, run));
   chooseRun(scenario, run);
   return chooseTab('Replay');
 };
@@ -42,7 +42,7 @@ const openRun = (scenario, run) => {
  * @param {Content[]} content
  */
 const runButton = (scenario, run, content) => button(() => openRun(scenario, run),
-  { title: hasReplay(scenario, run) ? 'Replay such a run' : 'Show the command that explains such a run' }, ...content);
+  { title: replayOf(scenario, run) ? 'Replay such a run' : 'Show the command that explains such a run' }, ...content);
 
 /**
  * The selected run if the report has it, the other sets' runs of its seed, and the one of them beside it.

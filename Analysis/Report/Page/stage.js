@@ -4,7 +4,6 @@ const roleGap = 5, chainHeight = 42;
 
 /** The largest and the smallest legible cell, and the height to aim at, in pixels. */
 const stageSizes = {
-  small: { most: 16, least: 8, height: 100 },
   usual: { most: 28, least: 13, height: 180 },
   large: { most: 56, least: 13, height: 380 },
 };

@@ -35,6 +35,16 @@ internal static class SymptomLabel
     public static string Remark(ScenarioResult result, string set, string condition) =>
         result.IsCancelled(set, condition) ? ContrastText.NotTested : In(result, set, condition);
 
+    /// <summary>A set's <see cref="Remark"/> without what all sets share, which tells none of them apart.</summary>
+    public static string InLegend(ScenarioResult result, string set, string condition)
+    {
+        IEnumerable<string> own = PartsOf(set);
+        if (result.Sets.Count > 1) own = own.Where(part => !result.Sets.All(other => PartsOf(other).Contains(part)));
+        return string.Join(", ", own);
+
+        string[] PartsOf(string one) => Remark(result, one, condition).Split(", ");
+    }
+
     public static bool IsNamed(ScopedSymptom one) =>
         !one.Symptom.IsImplied || one.Symptom.Kind is SymptomKind.CrashLoop;
 

@@ -8,6 +8,9 @@ internal sealed record ChangePlot(ChangeChart Chart) : ChartPicture
     private const string StripAxis = "unfinished (%)";
     private const double StripGap = 36, StripHeight = 130;
 
+    /// <summary>Up to this many lines are labelled in each panel. More have a legend.</summary>
+    private const int MostLabels = 4;
+
     internal override IEnumerable<string> Footnotes =>
     [
         "▼ and shading mark the disturbances. A latency covers only the waits that finished.",
@@ -24,7 +27,8 @@ internal sealed record ChangePlot(ChangeChart Chart) : ChartPicture
         {
             if (Chart.Conditions is not [{ Name: "base case" }]) y = canvas.Paragraph(condition.Name, Edge, y, Across);
             ChangeCurve[] all = [.. condition.Facets.SelectMany(facet => facet.Curves)];
-            y = DrawLegend(canvas, all.Select(curve => curve.Series).Distinct(), y, hasLines: true);
+            IEnumerable<Series> labelled = condition.Facets.SelectMany(Labelled, (_, curve) => curve.Series);
+            y = DrawLegend(canvas, all.Select(curve => curve.Series).Except(labelled), y, hasLines: true);
             double end = all.Select(curve => (double)curve.Seconds * curve.Values.Count)
                 .Concat(condition.Steps.Select(step => step[1])).Max();
             double wide = condition.Facets.Count == 1 ? Across : (Across - Gap) / 2;
@@ -61,7 +65,24 @@ internal sealed record ChangePlot(ChangeChart Chart) : ChartPicture
 
         foreach (ChangeCurve curve in facet.Curves) DrawCurve(canvas, curve, x, y);
         foreach (ChangeCurve curve in shares) DrawCurve(canvas, curve, x, strip!);
+        DrawLabels(canvas, Labelled(facet), x, y);
         return bottom;
+    }
+
+    private static ChangeCurve[] Labelled(ChangeFacet facet) => facet.Curves.Count > MostLabels ? []
+        : [.. facet.Curves.Where(curve => curve.Values.Any(value => value is not null))];
+
+    private void DrawLabels(PlotCanvas canvas, ChangeCurve[] curves, Scale x, Scale y)
+    {
+        PointLabels labels = new(canvas, x, y, []);
+        foreach (ChangeCurve curve in curves)
+        {
+            labels.Avoid([.. curve.Values.Index().Where(one => one.Item is not null)
+                .Select(one => (x.At((one.Index + 0.5) * curve.Seconds), y.At(one.Item!.Value)))]);
+        }
+
+        foreach ((int i, ChangeCurve curve) in curves.Index())
+            labels.Write([Described(curve.Series.Name)], i, PlotCanvas.ColorOf(curve.Series.Colour));
     }
 
     /// <summary>Draws each unbroken part, with the set's marker at its end.</summary>

@@ -16,6 +16,9 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartPicture
     internal override IEnumerable<string> Footnotes => KeysOf(Facets)
         .Concat(KeyLegend.Of(string.Concat(Facets.SelectMany(facet => facet.Marks).Select(mark => mark.Sign))));
 
+    /// <summary>A single panel has room to label its lines directly. Several share a legend.</summary>
+    private bool HasOnePanel => Facets.Count() == 1;
+
     private int Columns => Charts.Max(chart => chart.Facets.Count) switch
     {
         1 => Math.Min(Charts.Count, 2),
@@ -25,7 +28,7 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartPicture
 
     private protected override double Paint(PlotCanvas canvas)
     {
-        double y = DrawLegend(canvas, Charts[0].Series, 8), width = (Across + Gap) / Columns - Gap;
+        double y = DrawLegend(canvas, HasOnePanel ? [] : Charts[0].Series, 8), width = (Across + Gap) / Columns - Gap;
         if (Charts.All(chart => chart.Facets.Count == 1))
         {
             foreach (Curves[] row in Charts.Chunk(Columns))
@@ -127,5 +130,11 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartPicture
             string footnote = mark.Symptoms is "" ? "" : $"[{Letters(Array.IndexOf(problems, mark.Symptoms))}]";
             labels.Write(mark.Sign + footnote, across, up, footnote is "" ? Colors.Black : NodeGlyphs.Bad);
         }
+
+        if (!HasOnePanel) return;
+        int[] lines = [.. chart.Series.Select((_, series) => labels.Avoid(
+            [.. points.Where(point => point.Mark.Series == series).Select(point => (point.X, point.Y))]))];
+        foreach ((Series series, int line) in chart.Series.Zip(lines))
+            labels.Write([Described(series.Name)], line, PlotCanvas.ColorOf(series.Colour));
     }
 }

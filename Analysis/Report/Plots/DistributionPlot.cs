@@ -16,19 +16,23 @@ internal sealed record DistributionPlot(Distribution Chart) : ChartPicture
     private protected override double Paint(PlotCanvas canvas)
     {
         double top = canvas.Paragraph(Chart.Title, Edge, 8, Across) + 8;
-        top = DrawLegend(canvas, Chart.Curves.Select(curve => curve.Series), top, hasLines: true);
+        top = DrawLegend(canvas, Chart.Curves.Where(curve => curve.Seconds is []).Select(curve => curve.Series), top);
         Scale y = new([0, 100], top + 520, top, room: 0.03);
         Scale x = new(Chart.Curves.SelectMany(curve => curve.Seconds), 130, Width - 50);
         y.DrawUp(canvas, "percentile", x.From, x.To);
         double end = x.DrawAcross(canvas, "finality latency (s)", top, y.From, Across);
+        PointLabels labels = new(canvas, x, y, []);
         foreach ((Series series, IReadOnlyList<double> seconds) in Chart.Curves)
         {
             (double X, double Y)[] points = [.. seconds.Zip(Chart.Shares, (at, p) => (x.At(at), y.At(100 * p)))];
             canvas.Curve(points, series.Colour);
+            labels.Avoid(points);
             foreach (var at in points.Where((_, i) => Math.Round(1000 * Chart.Shares[i]) is 100 or 500 or 900 or 990))
                 canvas.Mark(at.X, at.Y, series.Colour);
         }
 
+        foreach ((int i, Series series) in Chart.Curves.Select(curve => curve.Series).Index())
+            labels.Write([Described(series.Name)], i, PlotCanvas.ColorOf(series.Colour));
         return end + 8;
     }
 }

@@ -5,44 +5,131 @@ namespace FlowSim.Analysis.Report.Plots;
 /// <summary>Puts each label of a panel in the nearest free place, with a line to its point.</summary>
 internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerable<(double X, double Y)> points)
 {
-    private const double Clear = 14, MostWidth = 420;
+    private const double Clear = 14, MostWidth = 420, NarrowWidth = 200;
+
+    /// <summary>The pixels between the samples of a line, and between the places that a label may take.</summary>
+    private const double Step = 12;
+
+    /// <summary>How much further a label goes to uncover one sample of a line.</summary>
+    private const double Detour = 50;
 
     private readonly List<Place> taken =
         [.. points.Select(point => new Place(point.X - Clear, point.Y - Clear, 2 * Clear, 2 * Clear))];
 
-    private readonly List<Place> intervals = [];
+    private readonly List<Place> labels = [];
+
+    /// <summary>The intervals and lines that labels keep clear of if they can.</summary>
+    private readonly List<Place> drawn = [];
+
+    private readonly List<(double X, double Y)[]> lines = [];
 
     /// <summary>Draws a confidence interval, which later labels keep clear of if they can.</summary>
     public void Whisker(double across, double up, double toAcross, double toUp, Color color)
     {
         canvas.Whisker(across, up, toAcross, toUp, color);
-        intervals.Add(new Place(across - 4, toUp - 4, toAcross - across + 8, up - toUp + 8));
+        drawn.Add(new Place(across - 4, toUp - 4, toAcross - across + 8, up - toUp + 8));
     }
 
-    public void Write(string text, double across, double up, Color color)
+    /// <summary>Notes a line that later labels keep clear of if they can, and returns its index.</summary>
+    public int Avoid((double X, double Y)[] corners)
     {
-        string[] lines = PlotCanvas.Wrap(text, Math.Min(MostWidth, (x.To - x.From) / 2 - 2 * Clear));
-        if (lines is []) return;
-        Place[] places = [.. Around(across, up, lines.Max(PlotCanvas.WidthOf), lines.Length * PlotCanvas.LineHeight)];
-        IEnumerable<Place> free = places.Where(one => IsInside(one) && !taken.Exists(one.Overlaps));
-        Place place = free.Where(one => !intervals.Exists(one.Overlaps)).Concat(free).Concat(places.Where(IsInside))
-            .FirstOrDefault(places[0]);
-        taken.Add(place);
-        (double toX, double toY) = place.NearestTo(across, up);
-        canvas.Line(across, up, toX, toY, Colors.Gray, 1);
-        canvas.Write(lines, place.Left, place.Top, Alignment.UpperLeft, color);
+        lines.Add([.. Sampled(corners)]);
+        drawn.AddRange(lines[^1].Select(point => new Place(point.X - 2, point.Y - 2, 4, 4)));
+        return lines.Count - 1;
     }
 
-    private static IEnumerable<Place> Around(double across, double up, double width, double height) =>
-        from aside in Enumerable.Range(0, 8).Select(step => Clear + 4 + 40 * step)
-        from above in Enumerable.Range(0, 30).Select(step => 8 + 16 * step)
-        orderby double.Hypot(aside, above)
-        from top in (double[])[up - above - height, up + above]
-        from left in (double[])[across + aside, across - aside - width]
-        select new Place(left, top, width, height);
+    /// <summary>The point at which a line is furthest from the other lines.</summary>
+    public (double X, double Y) ClearestPoint(int line)
+    {
+        (double X, double Y)[] others = [.. lines.Where((_, i) => i != line).SelectMany(one => one)];
+        // Beyond some distance, the middle of the line is the better place.
+        return lines[line].Index().MaxBy(one => (Math.Min(3 * Clear, Distance(one.Item)),
+            -Math.Abs(one.Index - lines[line].Length / 2))).Item;
 
-    private bool IsInside(Place place) => place.Left >= x.From + 4 && place.Left + place.Width <= x.To
-        && place.Top >= y.To - 8 && place.Top + place.Height <= y.From;
+        double Distance((double X, double Y) point) => others.Select(other =>
+            double.Hypot(other.X - point.X, other.Y - point.Y)).DefaultIfEmpty(double.MaxValue).Min();
+    }
+
+    /// <summary>Labels a line at its clearest point.</summary>
+    public void Write(IEnumerable<string> rows, int line, Color color)
+    {
+        if (lines[line] is []) return;
+        (double across, double up) = ClearestPoint(line);
+        Write(rows, across, up, color);
+    }
+
+    public void Write(string text, double across, double up, Color color) => Write([text], across, up, color);
+
+    public void Write(IEnumerable<string> rows, double across, double up, Color color)
+    {
+        double most = Math.Min(MostWidth, 0.6 * (x.To - x.From));
+        string[][] layouts = [.. ((double[])[most, Math.Min(most, NarrowWidth)])
+            .Select(width => rows.SelectMany(row => PlotCanvas.Wrap(row, width)).ToArray())
+            .Where(layout => layout is not []).DistinctBy(layout => layout.Length)];
+        if (layouts is []) return;
+
+        // A wrapped label may fit nearer to its point, but is a little harder to read.
+        (string[] wrapped, (Place place, _)) = layouts
+            .Select(layout => (Rows: layout, Found: Choose(across, up, layout)))
+            .MinBy(one => one.Found.Cost + Detour * one.Rows.Length);
+        (double toX, double toY) = place.NearestTo(across, up);
+        // The gap keeps two labels from reading as one.
+        labels.Add(place with { Left = place.Left - Clear, Width = place.Width + 2 * Clear });
+        canvas.Line(across, up, toX, toY, Colors.Gray, 1);
+        drawn.AddRange(Sampled([(across, up), (toX, toY)]).Select(point => new Place(point.X, point.Y, 1, 1)));
+        canvas.Write(wrapped, place.Left, place.Top, Alignment.UpperLeft, color);
+    }
+
+    /// <summary>Writes a text that has a place of its own, and keeps later labels off it.</summary>
+    public void WriteAt(string text, double left, double top, Color color)
+    {
+        if (text is "") return;
+        labels.Add(new Place(left, top, PlotCanvas.WidthOf(text) + 2 * Clear, PlotCanvas.LineHeight));
+        canvas.Write([text], left, top, Alignment.UpperLeft, color);
+    }
+
+    private static IEnumerable<(double X, double Y)> Sampled((double X, double Y)[] corners)
+    {
+        if (corners is []) yield break;
+        (double X, double Y) last = corners[0];
+        yield return last;
+        foreach ((double toX, double toY) in corners)
+        {
+            for (double left; (left = double.Hypot(toX - last.X, toY - last.Y)) >= Step;)
+                yield return last = (double.Lerp(last.X, toX, Step / left), double.Lerp(last.Y, toY, Step / left));
+        }
+    }
+
+    /// <summary>The places of a label inside the panel, the nearest first.</summary>
+    private IEnumerable<(Place Place, double Distance)> Around(double across, double up, double width, double height) =>
+        from column in Enumerable.Range(0, Math.Max(1, 1 + (int)((x.To - x.From - 4 - width) / Step)))
+        from row in Enumerable.Range(0, Math.Max(1, 1 + (int)((y.From - y.To + 8 - height) / Step)))
+        let place = new Place(x.From + 4 + column * Step, y.To - 8 + row * Step, width, height)
+        let distance = place.DistanceTo(across, up)
+        orderby distance
+        select (place, distance);
+
+    /// <summary>The free place that costs least: in distance, in covered lines, and in what its leader line
+    /// crosses. If none is free, it is the nearest.</summary>
+    private (Place Place, double Cost) Choose(double across, double up, string[] rows)
+    {
+        (Place Place, double Distance)[] places =
+            [.. Around(across, up, rows.Max(PlotCanvas.WidthOf), rows.Length * PlotCanvas.LineHeight)];
+        Place point = new(across - 8, up - 8, 16, 16);
+        (Place best, double least) = (places[0].Place, double.PositiveInfinity);
+        foreach ((Place place, double distance) in places.TakeWhile(one => one.Distance < least))
+        {
+            if (place.Overlaps(point) || taken.Exists(place.Overlaps) || labels.Exists(place.Overlaps)) continue;
+            double cost = distance + Detour * drawn.Count(place.Overlaps);
+            if (cost >= least) continue;
+            Place[] leader = [.. Sampled([(across, up), place.NearestTo(across, up)]).Skip(1)
+                .Select(at => new Place(at.X - 1, at.Y - 4, 2, 8))];
+            cost += Detour * leader.Sum(one => labels.Exists(one.Overlaps) ? 2 : drawn.Exists(one.Overlaps) ? 0.5 : 0);
+            if (cost < least) (best, least) = (place, cost);
+        }
+
+        return (best, least);
+    }
 
     private sealed record Place(double Left, double Top, double Width, double Height)
     {
@@ -50,6 +137,15 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
             && Top < other.Top + other.Height && other.Top < Top + Height;
 
         public (double, double) NearestTo(double across, double up) =>
-            (Math.Clamp(across, Left - 3, Left + Width + 3), Math.Clamp(up, Top + 12, Top + Height - 12));
+            (Math.Clamp(across, Left - 3, Left + Width + 3), Math.Clamp(up, Top + 2, Top + Height - 2));
+
+        /// <summary>The length of the leader line, and a little more if the label is not centred on the point.
+        /// </summary>
+        public double DistanceTo(double across, double up)
+        {
+            (double toX, double toY) = NearestTo(across, up);
+            double offCentre = Math.Min(Math.Abs(Left + Width / 2 - across), 4 * Math.Abs(Top + Height / 2 - up));
+            return double.Hypot(toX - across, toY - up) + offCentre / 8;
+        }
     }
 }

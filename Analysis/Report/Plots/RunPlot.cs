@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report.Page;
 using ScottPlot;
 using static System.FormattableString;
 using static FlowSim.Analysis.Report.Plots.NodeGlyphs;
@@ -12,6 +13,9 @@ internal sealed record RunPlot(PlayedRun Played) : Picture
 
     /// <summary>The height of the epoch's phases and the time axis below the chart.</summary>
     private const double Foot = 100;
+
+    /// <summary>The height of a row of periods.</summary>
+    private const double Strip = 28;
 
     private const float Large = 30, Small = 19;
 
@@ -68,8 +72,10 @@ internal sealed record RunPlot(PlayedRun Played) : Picture
             Edge, y + 2, Width - 2 * Edge, Small, Soft);
         NodeGlyphs glyphs = new(canvas, Played.Images);
         y = glyphs.Legend(Edge, Panels(canvas, glyphs, y) + 22, Small) + 36;
-        int height = (int)Math.Max(Width * 9 / 16, y + ChartHeight + Foot);
-        Chart(canvas, y, height - Foot);
+        TimeStrip[] strips = RunPicture.StripsOf(Played);
+        double foot = Foot + Strip * strips.Length;
+        int height = (int)Math.Max(Width * 9 / 16, y + ChartHeight + foot);
+        Chart(canvas, strips, y, height - foot);
         return height;
     }
 
@@ -140,20 +146,31 @@ internal sealed record RunPlot(PlayedRun Played) : Picture
         }
     }
 
-    /// <summary>Draws the finalized and the sealed height over time, above the epoch's phases.</summary>
-    private void Chart(PlotCanvas canvas, double top, double bottom)
+    /// <summary>Draws the finalized and the sealed height over time, above the waves, stalls and epoch phases.
+    /// </summary>
+    private void Chart(PlotCanvas canvas, TimeStrip[] strips, double top, double bottom)
     {
         const double Right = Width - Edge - 170;
         RecordedTimeline course = Played.Course!;
         double seconds = Math.Max(0.001, Played.End.TotalSeconds), most = Math.Max(4, course.Finalized.Last);
         double real = seconds * (Played.Clock?.Factor ?? 1);
         (string unit, double size) = real < CompressionText.HoursFrom.TotalSeconds ? ("s", 1) : ("h", 3600);
-        foreach (Outage stall in Outage.Union(Played.Layers.SelectMany(layer => layer.Standstills)))
-            Band(stall.From, stall.Until ?? Played.End, top, bottom, Marked, "stall");
+        double foot = bottom;
+        foreach (TimeStrip strip in strips)
+        {
+            canvas.Write(strip.Label, Left - 14, foot + 18, Alignment.MiddleRight, Small, Soft);
+            foreach (TimeBand band in strip.Bands)
+                Band(band.From, band.Until, foot, strip.IsOfStalls ? Warn : Rule, band.Label);
+            foot += Strip;
+        }
+
         IReadOnlyList<EpochPeriod> epochs = Played.Epochs();
         foreach ((int i, EpochPeriod one) in epochs.Index())
-            Band(one.From, epochs.ElementAtOrDefault(i + 1)?.From ?? Played.End, bottom + 5, bottom + 31, Rule,
-                one.Text, one.Label);
+        {
+            SimTime until = epochs.ElementAtOrDefault(i + 1)?.From ?? Played.End;
+            Band(one.From.TotalSeconds, until.TotalSeconds, foot, Rule, one.Text, one.Label);
+        }
+
         foreach (double tick in ValueAxis.Round(0, most, 4))
         {
             canvas.Line(Left, Y(tick), Right, Y(tick), Rule, 1);
@@ -162,8 +179,8 @@ internal sealed record RunPlot(PlayedRun Played) : Picture
 
         foreach (double at in ValueAxis.Round(0, real / size, 10).Select(tick => tick * size * seconds / real))
             canvas.Write(Invariant($"{(Played.Clock?.Real(at) ?? at) / size:#,0.#}"),
-                Left + (Right - Left) * at / seconds, bottom + 50, Alignment.MiddleCenter, Small, Soft);
-        canvas.Write($"time since the start of the run ({unit})", (Left + Right) / 2, bottom + 76,
+                Left + (Right - Left) * at / seconds, foot + 50, Alignment.MiddleCenter, Small, Soft);
+        canvas.Write($"time since the start of the run ({unit})", (Left + Right) / 2, foot + 76,
             Alignment.MiddleCenter, Small, Soft);
         canvas.Write("block height", Left - 100, (top + bottom) / 2, Alignment.MiddleCenter, Small, Soft)
             .LabelRotation = -90;
@@ -180,18 +197,12 @@ internal sealed record RunPlot(PlayedRun Played) : Picture
 
         double Y(double height) => bottom - (bottom - top) * height / most;
 
-        void Band(SimTime from, SimTime until, double upper, double lower, Color color, params string[] labels)
+        void Band(double from, double until, double above, Color color, params string[] labels)
         {
-            (double left, double right) = (X(from), X(until));
-            canvas.Shape([(left, upper), (right, upper), (right, lower), (left, lower)], color, Colors.White, 2);
-            // Keep the label away from the curves.
-            double y = course.Finalized.At(from) > most / 2 ? lower - 13 : upper + 13;
-            // The lines of the moments cross the chart, so take the widest part between them.
-            double[] edges = [left, .. Moments.Select(one => X(one.ShownAt))
-                .Where(x => upper < bottom && x > left && x < right), right];
-            (left, right) = edges.Zip(edges[1..]).MaxBy(part => part.Second - part.First);
-            if (labels.FirstOrDefault(one => EmbeddedFont.WidthOf(one, 16) + 6 < right - left) is { } fitting)
-                canvas.Write(fitting, (left + right) / 2, y, Alignment.MiddleCenter, 16, Ink);
+            double left = Left + (Right - Left) * from / seconds, right = Left + (Right - Left) * until / seconds;
+            canvas.Box(left + 1, right - 1, above + 6, above + Strip + 2, color);
+            if (labels.FirstOrDefault(one => EmbeddedFont.WidthOf(one, 16) + 6 < right - left) is [_, ..] fitting)
+                canvas.Write(fitting, (left + right) / 2, above + 18, Alignment.MiddleCenter, 16, Ink);
         }
 
         void Curve(StepSeries series, string name, Color color, float width, double y)

@@ -32,10 +32,8 @@ internal static class SchedulePlots
         IEnumerable<CurvePoint> PointsOf(string set) =>
             from own in chart?.Sets ?? []
             where own.Set == set
-            let step = (chart!.Until - chart.From) / (quantity(own).Count - 1)
-            from point in quantity(own).Index()
-            where point.Item is not null
-            select new CurvePoint(chart!.From + point.Index * step, point.Item!.Value, double.NaN, double.NaN);
+            from point in chart!.PointsOf(quantity(own))
+            select new CurvePoint(point[0], point[1], double.NaN, double.NaN);
     }
 }
 

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Specs;
 using FlowSim.Upgrades;
@@ -42,16 +43,10 @@ internal sealed class CaseText(RunSpec spec, Measurement run)
     private string ImageAtDivergence(DivergenceCase one) => run.Divergence!.Cases.LastOrDefault(other =>
         other.Node == one.Node && other.BeganAt <= one.Divergence?.At, one).Image;
 
-    /// <summary>Whether any image plans to change the result of a chunk.</summary>
-    public static bool ChangesResults(UpgradeSpec upgrade) =>
-        upgrade.Images.Any(image => image.Behaviours.Any(entry => entry.Behaviour.ChangesChunks));
-
     /// <summary>Why a new image gave another result; empty if the occasion says it all.</summary>
     private string Rules(DivergenceCase one) => one switch
     {
-        { Divergence: not null } when !ChangesResults(spec.Upgrade!) && spec.Upgrade!.Images.Any(image =>
-            image.Name == one.Image && image.Bugs.Any(bug => bug.Conditions is null)) =>
-            ", which has a bug",
+        _ when DivergenceReasons.Identify(one, run, spec.Upgrade) is DivergenceReason.Bug => ", which has a bug",
         not { Group: { IsImageNew: true, IsStateOld: true } } => "",
         _ when one.Divergence?.Height >= run.Upgrade?.Changes.Max(change => change.Height) => "",
         _ when spec.Upgrade!.HasNetworkReference => ", while the network still follows the old rules",

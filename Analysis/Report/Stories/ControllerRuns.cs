@@ -83,15 +83,18 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
         ? new HaltMark(ViewAt(seconds), Invariant($"{what} after {seconds:0} s"))
         : null;
 
+    /// <summary>The second from which the recovery time counts; null unless there is exactly one.</summary>
+    public double? RecoveryStart => spec is not null && RecoveryTimes.HasOneStart(run.Periods?.Disturbances ?? [])
+        ? Recovery.StartOf(spec)?.TotalSeconds
+        : null;
+
     /// <summary>The view that completes the recovery, or the last one; null with nothing to recover from.</summary>
     public ViewRow? Settled
     {
         get
         {
             // After a change, the rest of the run shows what the new settings do.
-            if (run.Periods is { } periods && !RecoveryTimes.HasOneStart(periods.Disturbances)) return null;
-            if (spec is null || Recovery.StartOf(spec)?.TotalSeconds + run[Recovery.Time.Name] is not { } at)
-                return null;
+            if (RecoveryStart + run[Recovery.Time.Name] is not { } at) return null;
             ulong view = ViewAt(at) + Recovery.HoldViews;
             return Rows.LastOrDefault(row => row.View <= view && double.IsFinite(row.EnteredSeconds));
         }

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Timeline;
 using FlowSim.Faults;
@@ -39,7 +40,7 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RecordedTimeli
         if (change.SealedAt is { } announced)
             yield return new Chapter(announced, ChapterKind.Detail, $"Image {change.Image} is announced on chain.");
         if (change.PassedAt is not { } at) yield break;
-        if (spec.Upgrade!.HasNetworkReference && !CaseText.ChangesResults(spec.Upgrade)) yield break;
+        if (spec.Upgrade!.HasNetworkReference && !DivergenceReasons.ChangesResults(spec.Upgrade)) yield break;
         string text = spec.Upgrade.HasNetworkReference
             ? Invariant($"Activation: from block {change.Height}, the network follows the rules of image ")
             : Invariant($"Activation: block {change.Height} is finalized under the rules of image ");

@@ -93,6 +93,9 @@ internal static class LimitationsTables
         : $"{Words(one.Event)} {Words(one.Time)}" + (one.State == one.Time ? "" : $", state from {Words(one.State)}")
             + (one.IsImageNew ? ", new image" : ", old image");
 
+    /// <summary>An ordering with its role, in one line.</summary>
+    public static string Label(Ordering ordering) => $"{Ordering.NameOf(ordering.Role)}, {Described(ordering)}";
+
     private static string Story(MechanismResult mechanism, OrderingResult one) =>
         $"{mechanism.Name}, {one.Run.Node}: {Described(one.Ordering)}. " + one.Outcome switch
         {

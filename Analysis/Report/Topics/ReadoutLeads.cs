@@ -11,6 +11,15 @@ internal static class ReadoutLeads
     public static bool CountsRuns(ScenarioResult result) => result.Subject is AnswerSubject.Risk
         && (result.RankingMetrics is [] || result.RankingMetrics.Any(IsOfDivergence));
 
+    /// <summary>Whether divergence decides an upgrade's answer, or the halts and incorrect seals that it causes.
+    /// </summary>
+    public static bool IsAboutDivergence(ScenarioResult result)
+    {
+        if (result is not { Divergence: not null, Subject: AnswerSubject.Risk or AnswerSubject.Metrics }) return false;
+        return CountsRuns(result) || result.Decides.Take(1).Any(metric =>
+            IsOfDivergence(metric) || metric is "halted" or "incorrect-seal" or "halt-or-incorrect-seal");
+    }
+
     /// <summary>Whether the answer begins with how the leaders stand against the baseline, as none wins alone.
     /// </summary>
     public static bool StartsFromBaseline(ScenarioResult result, Decision decision) => !CountsRuns(result)

@@ -32,6 +32,7 @@ internal sealed class FigureFiles
     /// <summary>The figures that this command answers for. One that the study does not have is null.</summary>
     private IEnumerable<(string Name, Func<Picture?> Draw)> All()
     {
+        if (outcome.On is not null) yield return (MainPicture.Name, Main);
         if (outcome.On is not null) yield return ("run", Run);
         yield return ("map", Map);
         yield return (HaltRiskSweep.Name, () => Curves(HaltRiskOverview.Charts(result)));
@@ -39,7 +40,7 @@ internal sealed class FigureFiles
         yield return ("divergence", Divergence);
         yield return ("risk-per-start", Risk);
         yield return (LatencyStagesCsv.Name, Budget);
-        yield return (ChangeChart.Name, () => ChangeChart.Of(result) is { } chart ? new ChangePlot(chart) : null);
+        yield return (ChangeChart.Name, () => Change(ChangeChart.Of(result)));
         yield return ("decides", () => Rows(charts.Values ?? (HasSets ? Intervals.Empty : null)));
         yield return ("trade-off", TradeOff);
         if (!HasSets) yield break;
@@ -69,6 +70,27 @@ internal sealed class FigureFiles
         Statement statement = ResultText.Of(result);
         return [result.Question, $"{result.Scenario}: {statement.Size}", .. statement.Parts.Errors];
     }
+
+    private Picture? Main() => PageReport.MainPictureOf(outcome) switch
+    {
+        TimeCharts { Conditions: [var first, ..] } shown => Partial(new TimePlot(shown.Title, first)),
+        LagChart lag => Partial(new TimePlot(LagChart.Title, lag.Conditions[0].Chart(result))),
+        DivergencePicture picture => new SeedsPlot(picture),
+        RunPicture picture => new RunPlot(picture.Played),
+        // The lanes lead if the chain halts, and the picture of that run shows the same.
+        Lanes => Run(),
+        Analysis.Report.Page.Curves curves => Curves([curves]),
+        Intervals rows => Rows(rows),
+        Distribution => Finality(),
+        Analysis.Report.Page.Budget => Budget(),
+        ChangeChart chart => Change(chart),
+        Analysis.Report.Page.TradeOff => TradeOff(),
+        Analysis.Report.Page.Map map => new MapPlot(map),
+        Heatmap scores => new ScoresPlot(scores),
+        _ => null,
+    };
+
+    private Picture? Change(ChangeChart? chart) => chart is null ? null : Partial(new ChangePlot(chart));
 
     private RunPlot? Run() => new PlayedRuns(outcome).First is { Course: not null } played ? new(played) : null;
 
@@ -118,12 +140,13 @@ internal sealed class FigureFiles
     private Picture OfBaseCase(Picture picture) =>
         Partial(picture with { Notes = result.Conditions.Count > 1 ? ["This shows only the base case."] : [] });
 
-    /// <summary>Adds what a picture of one condition would leave out: the problems under the conditions.</summary>
+    /// <summary>Adds what a picture's labels leave out: the problems under the conditions, and those of all sets.
+    /// </summary>
     /// <param name="told">The headings of the conditions whose problems it has already.</param>
     private Picture Partial(Picture picture, params string[] told)
     {
         IEnumerable<string> remarks =
-            from condition in result.Conditions.Where(_ => result.Conditions.Count > 1)
+            from condition in result.Conditions.Where(one => result.Conditions.Count > 1 || HasSharedRemark(one))
             where !told.Contains(BugTable.Heading(result, condition))
             from same in result.Sets.GroupBy(set => SymptomLabel.Remark(result, set, condition))
             where same.Key.Length > 0
@@ -131,6 +154,9 @@ internal sealed class FigureFiles
             select $"⚠ {sets}{MetricFormatter.Under(condition, result)}: {same.Key}.";
         return picture with { Notes = [.. picture.Notes, .. remarks] };
     }
+
+    private bool HasSharedRemark(string condition) => result.Sets.Any(set =>
+        SymptomLabel.InLegend(result, set, condition) != SymptomLabel.Remark(result, set, condition));
 
     private IEnumerable<string> Periods(IEnumerable<string> metrics) =>
         PeriodText.Notes(result, metrics).Select(note => note.Text);

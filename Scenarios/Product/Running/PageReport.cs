@@ -86,22 +86,38 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
             .OfType<PageBlock>();
     }
 
+    /// <summary>The picture that the report's Answer tab has.</summary>
+    internal static Panel? MainPictureOf(ScenarioOutcome outcome)
+    {
+        ScenarioResult result = outcome.Result.Shown;
+        Overview leading = Overview.Of(result, outcome.Judged, PicturesOf(outcome, subject: null));
+        return MainPicture.Choose(result, leading, new PlayedRuns(outcome).Recorded);
+    }
+
     /// <summary>Builds a scenario's report section with its charts; the caller adds the conclusion.</summary>
     private PageScenario PageOf(ScenarioOutcome outcome)
     {
         OnRecord on = outcome.On!;
-        // Omit the comparison charts for an upgrade study, whose verdicts are in the report's overview.
-        JudgedStudy? study = outcome.Result.Kind is StudyKind.Divergence ? null : outcome.Judged;
+        JudgedStudy? study = ComparisonOf(outcome);
+        return new PageScenario(on.Scenario.Name, on.Scenario.Question, [], null, study?.Study.Sets ?? [], repeat,
+            PicturesOf(outcome, Subject),
+            study is null || outcome.Result.Curve is not null ? null : Margins.Of(study, on.ExpectedMetrics))
+        { Subject = Subject, Recorded = new PlayedRuns(outcome).Recorded };
+    }
+
+    /// <summary>Null for an upgrade study, whose verdicts are in the report's overview.</summary>
+    private static JudgedStudy? ComparisonOf(ScenarioOutcome outcome) =>
+        outcome.Result.Kind is StudyKind.Divergence ? null : outcome.Judged;
+
+    private static Panel[] PicturesOf(ScenarioOutcome outcome, string? subject)
+    {
         Panel?[] pictures = outcome.Result.Subject switch
         {
             AnswerSubject.Map => [Map.Of(outcome.Map!, outcome.Result.Sets)],
             AnswerSubject.Orderings => [],
-            _ => [GridOf(outcome), .. ChartsOf(outcome, study)],
+            _ => [GridOf(outcome), .. ChartsOf(outcome, ComparisonOf(outcome), subject)],
         };
-        return new PageScenario(on.Scenario.Name, on.Scenario.Question, [], null, study?.Study.Sets ?? [], repeat,
-            [.. pictures.Append(SlidersOf(outcome)).OfType<Panel>()],
-            study is null || outcome.Result.Curve is not null ? null : Margins.Of(study, on.ExpectedMetrics))
-        { Subject = Subject };
+        return [.. pictures.Append(SlidersOf(outcome)).OfType<Panel>()];
     }
 
     /// <summary>The tables of a grid that the scenario writes itself, in real time; otherwise null.</summary>
@@ -110,12 +126,13 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
             ? new Tables([.. GridTables.Of(grid).Select(on.WithLength)])
             : null;
 
-    private Panel?[] ChartsOf(ScenarioOutcome outcome, JudgedStudy? study) => study is null ? [] :
-    [
-        Costs.Of(outcome.Costs, study.Shortlist, outcome.Robustness)?.With(outcome.Result),
-        Lanes.Of(outcome.Runs), Journey.Of(study.Study),
-        outcome.Controller is { } single ? new Controller(single) : null, outcome.Cruise?.Overlaid(Subject),
-    ];
+    private static Panel?[] ChartsOf(ScenarioOutcome outcome, JudgedStudy? study, string? subject) =>
+        study is null ? [] :
+        [
+            Costs.Of(outcome.Costs, study.Shortlist, outcome.Robustness)?.With(outcome.Result),
+            Lanes.Of(outcome.Runs), Journey.Of(study.Study),
+            outcome.Controller is { } single ? new Controller(single) : null, outcome.Cruise?.Overlaid(subject),
+        ];
 
     private static Software? ReplayOf(ScenarioOutcome outcome, RunKey[] counted)
     {

@@ -39,6 +39,8 @@ internal sealed class PlayedRuns
     /// <summary>The worst run of the base case, on which the Replay tab opens; null without runs.</summary>
     public PlayedRun? First => ranked is [var first, ..] ? Play(first.Key) : null;
 
+    public RecordedRuns Recorded => new(() => First, key => all.ContainsKey(key) ? Play(key) : null);
+
     /// <summary>The Replay tab's runs: the first one, those that Problems opens, each set's worst, and others while
     /// there is room. Each comes with another set's run of the same seed. Null if none has events.</summary>
     public Software? Panel(RunKey[] counted, IReadOnlyList<string> by,

@@ -116,9 +116,10 @@ public sealed class TopicPairTests
         where Sizes.AreFull || arms == ArmsFor(first, second)
         select new TestCaseData(arms, first.ToString(), second.ToString());
 
+    /// <summary>A reason needs runs that record it, so its own tests check its formats.</summary>
     [Test]
     public void Every_topic_is_tried() =>
-        Assert.That(Topics.Keys.Append(Topic.Study), Is.EquivalentTo(Enum.GetValues<Topic>()));
+        Assert.That(Topics.Keys.Append(Topic.Study).Append(Topic.Reason), Is.EquivalentTo(Enum.GetValues<Topic>()));
 
     [TestCaseSource(nameof(Pairs)), Long]
     public void Both_topics_are_in_every_format(int arms, string first, string second)

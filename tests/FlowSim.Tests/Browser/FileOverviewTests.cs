@@ -73,13 +73,13 @@ public sealed class FileOverviewTests
         await using IBrowser browser = await Chromium.Start();
         await using OpenReport report = await OpenReport.Open(browser, Path.Combine(tiny.Results, "s.html"));
         Assert.That(await report.Text(".card:has(.nodes) .said"), Does.Contain("not in flow-go"));
-        Assert.That(await report.Texts(".figure:has(table)"), Has.Length.EqualTo(2));
+        Assert.That(await report.Texts(".figure:has(table, .square)"), Has.Length.EqualTo(2));
         Assert.That(await LayoutTests.Faults(report), Is.Empty);
     }
 
-    /// <summary>The usual size has the tour's tables, from smaller networks and fewer runs.</summary>
+    /// <summary>The usual size has the tour's pictures, from smaller networks and fewer runs.</summary>
     [Test]
-    public async Task The_answers_of_the_tour_fit_one_screen_beside_their_tables()
+    public async Task The_answers_of_the_tour_fit_one_screen_with_their_pictures()
     {
         string tour = Repository.Text("scenarios.yaml");
         using Tiny tiny = new(Sizes.Of(full: tour, usual: tour
@@ -93,18 +93,18 @@ public sealed class FileOverviewTests
         await using IBrowser browser = await Chromium.Start();
         await using OpenReport report = await OpenReport.Open(browser, Path.Combine(tiny.Results, "s.html"));
 
-        Assert.That(await report.Value<double>("byId('picture').getBoundingClientRect().bottom"), Is.AtMost(720));
+        Assert.That(await report.Value<double[]>(
+                "[...document.querySelectorAll('.figure')].map(one => one.getBoundingClientRect().bottom)"),
+            Has.Length.EqualTo(3).And.All.InRange(400, 720));
         Assert.That(await report.Lines(".said"),
             Is.EqualTo(await report.Value<string[]>("page.scenarios.flatMap(one => one.parts.answer)")));
-        string[] cells = await report.Value<string[]>("""
-            page.scenarios.flatMap(one => one.parts.results.blocks).flatMap(block => block.rows)
-              .flatMap(row => [row.value, row.interval === '†' && '†', row.change, row.verdict]).filter(Boolean)
-            """);
-        Assert.That((await report.Texts(".figure td")).Where(text => text is not ""), Is.Not.Empty.And.EqualTo(cells));
+        Assert.That(await report.Value<string[]>("page.scenarios.map(one => one.main.kind)"),
+            Is.EqualTo((string[])["timecharts", "divergencepicture", "runpicture"]));
+        Assert.That(await report.Texts(".figure:has(svg.chart):not(:has(table))"), Has.Length.EqualTo(3));
         Assert.That(await LayoutTests.Faults(report), Is.Empty);
 
         await report.ChooseScenario("upgrade-strategies");
-        Assert.That(await report.Pages(), Has.One.StartWith("Trade-off").And.No.Member("By set"));
+        Assert.That(await report.Pages(), Has.None.StartWith("Trade-off").And.No.Member("By set"));
         foreach (string page in (string[])["Differences", "Values"])
         {
             await report.ChooseTab(page);

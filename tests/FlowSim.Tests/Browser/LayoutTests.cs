@@ -58,12 +58,15 @@ public sealed class LayoutTests
     private const string WithUnit = @"^(?!(rate|share|value) \()[\w ,-]{6,} \([\w%/ ]+[,;)]";
 
     /// <summary>The titles of axes that count something, or list a factor's values with their units.</summary>
-    private static readonly Regex WithoutUnit = new("^(View|percentile|offline|timeout|strategy|criterion|risk per .+"
-        + "|min timeout|(difference in )?(operator actions|local timeouts|diverged .*nodes per upgrade).*)$");
+    private static readonly Regex WithoutUnit = new("^(View|block height|percentile|offline|timeout|strategy|criterion"
+        + "|risk per .+|min timeout"
+        + "|(difference in )?(operator actions|local timeouts|diverged .*nodes per upgrade).*)$");
 
     /// <summary>The axis titles that each figure must have.</summary>
     private static readonly Dictionary<string, string[]> OfFigures = new()
     {
+        // The main picture differs by study, so its own tests check its titles.
+        [MainPicture.Name] = [],
         ["run"] = ["time since the start of the run (s)", "block height"],
         ["decides"] = ["median finality latency (s)"],
         ["finality"] = ["finality latency (s)", "percentile"],
@@ -115,7 +118,7 @@ public sealed class LayoutTests
         Assert.That(await report.Pages(), Is.EquivalentTo((string[])
         [
             "Answer", "Replay", "Timeline", "Controller", "Conditions", "Latency", "Differences", "Values", "Limits",
-            "Schedule", "All metrics", "Details", "Trade-off", "Over time",
+            "Schedule", "All metrics", "Details", "Over time",
         ]));
         await report.ChooseTab("Controller");
         await report.ChooseTab("Answer");

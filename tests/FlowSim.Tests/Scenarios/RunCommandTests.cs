@@ -17,9 +17,10 @@ public sealed class RunCommandTests
             Assert.That(tiny.Records(), Has.Count.EqualTo(4));
             Assert.That(tiny.DerivedFiles().Keys, Is.EqualTo(new[]
             {
-                "all-runs.csv", "controller-error.png", "controller-error.svg", "controller.png", "controller.svg",
-                "decides.png", "decides.svg", "estimates.csv", "finality.png", "finality.svg", "result.json", "run.png",
-                "run.svg", "runs.csv", "summary.md", "view-duration.png", "view-duration.svg", "views.csv",
+                "all-runs.csv", "answer.png", "answer.svg", "controller-error.png", "controller-error.svg",
+                "controller.png", "controller.svg", "decides.png", "decides.svg", "estimates.csv", "finality.png",
+                "finality.svg", "result.json", "run.png", "run.svg", "runs.csv", "summary.md", "view-duration.png",
+                "view-duration.svg", "views.csv",
             }));
             Assert.That(tiny.DerivedFiles().Values, Has.All.Not.Empty);
             Assert.That(File.ReadLines(Path.Combine(tiny.Derived, "runs.csv")).Count(), Is.EqualTo(5));

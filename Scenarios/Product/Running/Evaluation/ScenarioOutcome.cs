@@ -70,9 +70,9 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, ReportKind Report,
         }
     }
 
-    /// <summary>Null unless this is a cruise-control comparison with per-view data.</summary>
+    /// <summary>Null unless the charts show the schedule, and the runs have per-view data.</summary>
     public CruiseCharts? Cruise =>
-        Result.IsOfCruiseControl && On is { HasViews: true } on ? new CruiseCharts(on, Result.Sets) : null;
+        CruiseMetrics.ShowsSchedule(Result) && On is { HasViews: true } on ? new CruiseCharts(on, Result.Sets) : null;
 
     /// <summary>The result with the Answer that the reports print.</summary>
     public ScenarioResult WithAnswer() => ResultText.WithAnswer(Result, Story);

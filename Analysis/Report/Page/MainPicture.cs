@@ -1,0 +1,49 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report.Page;
+
+/// <summary>Chooses the one picture that accompanies an Answer in the report, in <c>watch</c> and in the figures.
+/// </summary>
+internal static class MainPicture
+{
+    /// <summary>The name of its figure.</summary>
+    public const string Name = "answer";
+
+    /// <summary>The picture of what decides. If the runs lack its data, the next one takes its place; null if nothing
+    /// was measured.</summary>
+    /// <param name="overview">The study's leading charts.</param>
+    public static Panel? Choose(ScenarioResult result, Overview overview, RecordedRuns runs)
+    {
+        if (ResultsTable.IsStory(result) && RunPicture.Draw(runs.Worst()) is { } run) return run;
+        if (overview.Charts.Concat(overview.More).OfType<Curves>().FirstOrDefault() is { } curve && IsSweep(result))
+            return curve;
+        if (result.Limitations is { } orderings) return DivergencePicture.Draw(result.Scenario, orderings);
+        if (ReadoutLeads.IsAboutDivergence(result) && DivergencePicture.Draw(result, runs) is { } seeds) return seeds;
+        if (overview.Charts.OfType<Overlay>().FirstOrDefault() is { } schedules)
+            return new SchedulePicture(result, schedules).Charts();
+        Panel? leading = overview.Charts.FirstOrDefault(chart => chart is not Settings);
+        return (leading is Intervals ? StagesOfOneSet(result) : null) ?? Deciding(leading);
+    }
+
+    /// <summary>One set has nothing to compare its latency with, so its stages say more than its value.</summary>
+    private static Budget? StagesOfOneSet(ScenarioResult result) =>
+        result.Sets is [_] && StageBudget.IsAsked(result) && StageChart.All(result) is [_, ..] stages
+            ? new Budget(stages)
+            : null;
+
+    private static bool IsSweep(ScenarioResult result) => result.Levels.Any(one => one.Level.Value is not null);
+
+    /// <summary>A chart of several metrics keeps only the first, which decides.</summary>
+    private static Panel? Deciding(Panel? chart) => chart is Intervals { Facets: [{ Metric: { } first }, ..] } values
+        ? values with { Facets = [.. values.Facets.Where(facet => facet.Metric == first)] }
+        : chart;
+}
+
+/// <summary>Reads runs with their timelines, which a result does not keep.</summary>
+/// <param name="Worst">Gives the run on which the replay opens; null without runs.</param>
+/// <param name="Play">Gives null for a run that is not at hand.</param>
+internal sealed record RecordedRuns(Func<PlayedRun?> Worst, Func<RunKey, PlayedRun?> Play)
+{
+    public static RecordedRuns None { get; } = new(() => null, _ => null);
+}

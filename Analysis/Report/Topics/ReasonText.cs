@@ -1,0 +1,66 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The Answer's line of reason, if the runs record one.</summary>
+internal static class ReasonText
+{
+    public static Claims Describe(ScenarioResult result) =>
+        new(Topic.Reason) { Details = [WhyNodesDiverged(result) ?? WhyOneRecoversFirst(result)] };
+
+    /// <summary>A median overshoot as the Answer and its picture give it.</summary>
+    public static Prose Overshoot(SetRecovery set) =>
+        new MetricFormatter(Recovery.Overshoot.Name, [set.Overshoot.Value]).Text(set.Overshoot);
+
+    private static Prose? WhyOneRecoversFirst(ScenarioResult result)
+    {
+        if (OvershootReason.Find(result) is not { } reason) return null;
+        ReadoutNames names = new(result, isMarked: false);
+        (string first, string later) = (names.Set(reason.First.Set), names.Set(reason.Later.Set));
+        string where = MetricFormatter.Under(reason.Condition, result);
+        return $"Why {first} recovers first{where}: after catching up, it overshoots the schedule by "
+            + Prose.Say($"{Overshoot(reason.First)}, and {later} by {Overshoot(reason.Later)}.");
+    }
+
+    private static Prose? WhyNodesDiverged(ScenarioResult result)
+    {
+        if (!ReadoutLeads.IsAboutDivergence(result)) return null;
+        DivergenceResult rates = result.Divergence!;
+        CommonestCause[][] alike = [.. CommonestCause.BySet(rates).GroupBy(one => (one.Cause, one.Role))
+            .Select(same => same.ToArray())];
+        if (alike is []) return null;
+        int divergedSets =
+            rates.Arms.Where(arm => arm.RunsWithDivergence.Events > 0).DistinctBy(arm => arm.Set).Count();
+        if (alike is [var all] && all.Length == divergedSets) return $"Why nodes diverged: {Clause(all)}.";
+
+        ReadoutNames names = new(result, isMarked: false);
+        IEnumerable<string> clauses = alike.Select(same => $"with {names.Sets(same.Select(one => one.Set))}, "
+            + Clause(same));
+        return $"Why nodes diverged: {string.Join("; ", clauses)}.";
+    }
+
+    /// <summary>The cause that some sets share, with its count if they also have other divergences.</summary>
+    private static string Clause(CommonestCause[] sets)
+    {
+        (int cases, int total) = (sets.Sum(one => one.Cases.Count), sets.Sum(one => one.Total));
+        string share = cases == total ? "" : Invariant($" ({cases} of {total} divergences)");
+        return Wording(sets[0].Cause, sets[0].Role) + share;
+    }
+
+    private static string Wording(DivergenceReason cause, Role role)
+    {
+        string handled = role is Role.Verification ? "verified" : "executed";
+        return cause switch
+        {
+            DivergenceReason.NewImageOldRules => $"the new image {handled} blocks that belong to the old rules",
+            DivergenceReason.OldImageNewRules => $"the old image {handled} blocks that belong to the new rules",
+            DivergenceReason.ImagesDisagree => "old and new images gave different results for the same block",
+            DivergenceReason.Bug => "a bug in their image changed a result",
+            DivergenceReason.CopiedState => "they copied the database of a diverged node",
+            _ => throw new ArgumentOutOfRangeException(nameof(cause)),
+        };
+    }
+}

@@ -1,0 +1,31 @@
+using FlowSim.Analysis.Comparison;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>The commonest cause of a set's divergences, under all conditions.</summary>
+/// <param name="Cases">The divergences with that cause, by condition and seed.</param>
+/// <param name="Total">All divergences of the same role.</param>
+internal sealed record CommonestCause(
+    string Set, Role Role, DivergenceReason Cause, IReadOnlyList<WindowedCase> Cases, int Total)
+{
+    /// <summary>Those of the sets that have one, in their order.</summary>
+    public static IEnumerable<CommonestCause> BySet(DivergenceResult rates) => rates.Arms
+        .GroupBy(arm => arm.Set, (set, arms) => Find(set, arms.SelectMany(arm => arm.Cases), rates.MainRole))
+        .OfType<CommonestCause>();
+
+    /// <summary>Null without a divergence, and if the unexplained ones could make another cause the commonest.
+    /// </summary>
+    private static CommonestCause? Find(string set, IEnumerable<WindowedCase> cases, Role mainRole)
+    {
+        // The rates count the main role, whose divergences can also make verifiers misjudge chunks.
+        WindowedCase[]? diverged = cases.Where(one => one.DivergedInWindow).GroupBy(one => one.Case.Role)
+            .MaxBy(role => (role.Key == mainRole, role.Count()))?.ToArray();
+        if (diverged is null) return null;
+        WindowedCase[][] byCause = [.. diverged.Where(one => one.Cause is not null).GroupBy(one => one.Cause)
+            .Select(same => same.ToArray()).OrderByDescending(same => same.Length)];
+        if (byCause is not [var commonest, .. var others]) return null;
+        int unexplained = diverged.Count(one => one.Cause is null);
+        if (commonest.Length <= unexplained + (others.FirstOrDefault()?.Length ?? 0)) return null;
+        return new CommonestCause(set, diverged[0].Case.Role, commonest[0].Cause!.Value, commonest, diverged.Length);
+    }
+}

@@ -1,0 +1,92 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>The finding that a set recovers first because it overshoots the schedule less than another.</summary>
+/// <param name="First">The eligible set with the shortest recovery.</param>
+/// <param name="Later">The baseline, or the slowest set if the baseline is first.</param>
+internal sealed record OvershootReason(string Condition, SetRecovery First, SetRecovery Later)
+{
+    /// <summary>The first set's overshoot is at most this share of the other's.</summary>
+    private const double MostOvershoot = 2.0 / 3;
+
+    /// <summary>The share of the seeds in which the reason must hold.</summary>
+    private const double FewestSeeds = 0.75;
+
+    /// <summary>That of the first condition that has one. Null unless the recovery time decides.</summary>
+    public static OvershootReason? Find(ScenarioResult result)
+    {
+        if (result is not { Subject: AnswerSubject.Metrics, Curve: null, Decision: { } decision }) return null;
+        if (!result.Decides.Contains(Recovery.Time.Name)) return null;
+        return result.Conditions.Select(condition => FindUnder(result, decision, condition))
+            .FirstOrDefault(reason => reason is not null);
+    }
+
+    private static OvershootReason? FindUnder(ScenarioResult result, Decision decision, string condition)
+    {
+        SetRecovery[] sets = [.. result.Sets.Select(set => SetRecovery.Measure(result, set, condition))
+            .OfType<SetRecovery>()];
+        SetRecovery? first = sets.Where(one => decision.PlaceOf(one.Set).IsEligible).MinBy(one => one.Time.Value);
+        if (first is not { Time.Censoring: Bound.None, Overshoot.Censoring: Bound.None }) return null;
+        SetRecovery? later = first.Set == result.Sets[0] ? sets.MaxBy(one => one.Time.Value)
+            : Array.Find(sets, one => one.Set == result.Sets[0]);
+        if (later is null || !IsSooner(result, first.Set, later.Set, condition)) return null;
+        if (sets.Any(other => Contradicts(other, first))) return null;
+
+        bool[] seeds = [.. first.Runs.Join(later.Runs, run => run.Key.Seed, run => run.Key.Seed, Explains)];
+        bool holds = seeds.Length > 0 && seeds.Count(isSo => isSo) >= FewestSeeds * seeds.Length;
+        return holds ? new OvershootReason(condition, first, later) : null;
+    }
+
+    /// <summary>Whether the median difference exceeds the equivalence margin, so that there is an order to explain.
+    /// </summary>
+    private static bool IsSooner(ScenarioResult result, string set, string other, string condition)
+    {
+        Contrast? contrast = result.Find(Recovery.Time.Name, set, condition)?.VersusBaseline
+            ?? result.Find(Recovery.Time.Name, other, condition)?.VersusBaseline?.Reversed;
+        return set != other && contrast is { Difference.Value: < 0, Size: > 1 };
+    }
+
+    /// <summary>Whether a set catches up in time and overshoots clearly less, but still recovers later.</summary>
+    private static bool Contradicts(SetRecovery other, SetRecovery first) =>
+        other.CatchUpSeconds < first.Time.Value && other.Time.Value > first.Time.Value
+        && first.Overshoot.Value > Recovery.BandSeconds
+        && other.Overshoot.Value <= MostOvershoot * first.Overshoot.Value;
+
+    /// <summary>Whether one seed's later run overshot clearly more, and lost most of its time after it had caught up.
+    /// </summary>
+    private static bool Explains(Measurement first, Measurement later)
+    {
+        double lost = later[Recovery.Time.Name]!.Value - first[Recovery.Time.Name]!.Value;
+        double lostCatchingUp = later.Periods!.CatchUpSeconds!.Value - first.Periods!.CatchUpSeconds!.Value;
+        double overshoot = later[Recovery.Overshoot.Name]!.Value;
+        return lost > 0 && lostCatchingUp < lost / 2 && overshoot > Recovery.BandSeconds
+            && first[Recovery.Overshoot.Name] <= MostOvershoot * overshoot;
+    }
+}
+
+/// <summary>The medians of a set's recoveries under one condition.</summary>
+/// <param name="CatchUpSeconds">How long it took to make up the delay, before any overshoot.</param>
+internal sealed record SetRecovery(string Set, IReadOnlyList<Measurement> Runs, IntervalEstimate Time,
+    IntervalEstimate Overshoot, double CatchUpSeconds)
+{
+    /// <summary>Null unless every run has recorded all three.</summary>
+    public static SetRecovery? Measure(ScenarioResult result, string set, string condition)
+    {
+        IReadOnlyList<Measurement>? runs = result.SamplesOf(set)
+            .FirstOrDefault(sample => (sample.Scope.Condition ?? result.Conditions[0]) == condition)?.Runs;
+        if (runs is null or [] || !runs.All(IsRecorded) || result.IsCancelled(set, condition)) return null;
+        if (MedianOf(runs, Recovery.Time) is not { } time) return null;
+        if (MedianOf(runs, Recovery.Overshoot) is not { } overshoot) return null;
+        Estimate catchUp = Median.Of([.. runs.Select(run => run.Periods!.CatchUpSeconds!.Value)], "s")!;
+        return new SetRecovery(set, runs, time, overshoot, catchUp.Value);
+    }
+
+    private static bool IsRecorded(Measurement run) => run.Periods?.CatchUpSeconds is not null
+        && run[Recovery.Time.Name] is not null && run[Recovery.Overshoot.Name] is not null;
+
+    private static IntervalEstimate? MedianOf(IReadOnlyList<Measurement> runs, MetricDefinition metric) =>
+        IntervalEstimate.Of(Median.Of([.. runs.Select(run => run.Find(metric.Name)!.Value)], metric.Unit), metric);
+}
