@@ -166,13 +166,14 @@ const fitToScreen = (host, least, draw) => {
 };
 
 /**
- * Fills the column beside the picture with the parts that follow the Answer, for as long as they fit its width. If
- * Results do not, a short Answer stands above the picture instead.
+ * Draws the picture, and fills the column beside it with the parts that follow the Answer, for as long as they fit. If
+ * Results are too wide for it, a short Answer stands above the picture instead.
  * @param {HTMLElement} host
  * @param {HTMLElement} lead
  * @param {HTMLElement} words The column.
+ * @param {() => number} drawPicture Returns the bottom of the picture.
  */
-const arrangeLead = (host, lead, words) => {
+const arrangeLead = (host, lead, words, drawPicture) => {
   const sections = [...host.querySelectorAll('section')], places = sections.map(one => one.parentElement);
   /** @param {HTMLElement} section */
   const fits = section => {
@@ -195,10 +196,11 @@ const arrangeLead = (host, lead, words) => {
   putBack(0);
   if (!hasRoom) {
     lead.classList.replace('even', 'above');
-    if (words.offsetHeight <= 0.3 * innerHeight) return;
-    lead.classList.remove('above');
+    if (words.offsetHeight > 0.3 * innerHeight) lead.classList.remove('above');
   }
-  const isFull = () => words.getBoundingClientRect().bottom + scrollY > innerHeight - 60;
+  const bottom = drawPicture();
+  if (lead.classList.contains('above')) return;
+  const isFull = () => words.getBoundingClientRect().bottom > bottom - 50;
   const end = sections.findIndex(section => isFull() || !fits(section));
   if (end >= 0) putBack(end);
 };
@@ -226,9 +228,13 @@ const answerTab = scenario => {
       element('div', { class: 'tables' },
         ...tablePart('Results', results, scenario), ...tablePart('Problems', problems, scenario)),
       ...listPart('Bounds', bounds), ...listPart('Assumptions', assumptions), ...listPart('Next', next));
-    if (isBeside && !isNarrow()) arrangeLead(host, lead, words);
+    const drawPicture = () => {
+      fitToScreen(picture, 230, () => drawCards(picture, pictures));
+      return picture.getBoundingClientRect().bottom;
+    };
+    if (isBeside && !isNarrow()) arrangeLead(host, lead, words, drawPicture);
+    else drawPicture();
     layOutTables(host);
-    fitToScreen(picture, 230, () => drawCards(picture, pictures));
   };
   const hint = problems?.rows.some(row => row.cells.some(cell => cell.run))
     ? 'A count in Problems opens such a run.' : '';

@@ -128,8 +128,7 @@ public sealed class MainPictureTests
     public void Many_seeds_give_bars_and_no_divergence_gives_no_heights()
     {
         using Tiny tiny = Run(Upgrade("1..41", "chunks-affected: 5%", "decides: [diverged-nodes]")
-            .Replace("execution: 5", "execution: 2")
-            .Replace("over: 1m", "over: 10s"));
+            .Replace("execution: 5", "execution: 2"));
         JsonElement row = PictureOf(tiny).All("groups").Single().All("rows").Single();
 
         Assert.That(row.All("squares"), Is.Empty);
@@ -143,12 +142,14 @@ public sealed class MainPictureTests
     {
         Tiny tiny = Named(OneUpgrade);
         JsonElement[] strips = PictureOf(tiny).GetProperty("progress").All("strips");
-        JsonElement stall = strips.Single(one => one.Text("label") is "sealing stalls").All("bands")[^1];
-        double seconds = stall.GetProperty("until").GetDouble() - stall.GetProperty("from").GetDouble();
+        IEnumerable<string> lengths = strips.Single(one => one.Text("label") is "sealing stalls").All("bands")
+            .Select(stall => stall.GetProperty("until").GetDouble() - stall.GetProperty("from").GetDouble())
+            .Select(seconds => Invariant($"{seconds:0}"));
+        Match told = Regex.Match(Regex.Replace(tiny.Call("explain").Output, @"\s+", " "),
+            @"Sealing paused for (\d+) s at the activation, and then for another (\d+) s");
 
         Assert.That(strips.Select(one => one.Text("label")), Has.Member("waves"));
-        Assert.That(Regex.Replace(tiny.Call("explain").Output, @"\s+", " "),
-            Does.Contain(Invariant($"for {seconds:0} s")));
+        Assert.That(lengths.TakeLast(2), Is.EqualTo(told.Groups.Values.Skip(1).Select(group => group.Value)));
         Assert.That(ExportedFigure.Of(tiny, MainPicture.Name).Text,
             Does.Contain("sealing stalls").And.Contain("waves"));
     }
