@@ -8,12 +8,15 @@ namespace FlowSim.Scenarios.Briefing;
 /// <remarks>The simulation replaces every database, so it cannot test the nodes' steps. The runbook leaves them to
 /// Flow's guide. The usual steps do not fit either: a backup has the old chain, and beacon keys come from the
 /// bootstrap files.</remarks>
-internal sealed class BySpork() : Playbook("spork", "the stop")
+internal sealed class BySpork() : Playbook("spork", "the announced time")
 {
     public const string Question = "How to spork?";
 
     /// <summary>The page "Network Upgrade (Spork) Process" of onflow/docs.</summary>
     public const string Guide = "https://developers.flow.com/protocol/node-ops/node-operation/network-upgrade";
+
+    /// <summary>What shows that a node is on the new chain. HEALTHY does not, as the old chain passes too.</summary>
+    public const string Worked = "The node began with an empty database, and finalizes new blocks";
 
     public override IReadOnlyList<string> Assumed =>
     [
@@ -47,9 +50,9 @@ internal sealed class BySpork() : Playbook("spork", "the stop")
     public override IReadOnlyList<Chore> Day(BriefOrder order) =>
     [
         .. PlanFor(order).Steps.Select(step => Chore.Of(step, "All nodes",
-            $"Follow Flow's guide with {step.Version}: see '{Question}'",
+            $"Follow Flow's guide with {step.Version}, but copy the node's data before you clear it. See '{Question}'",
             $"Stop {order.Clock.Text(step.From)}. The snapshot is expected {order.Clock.Text(step.Until)}",
-            "The node began with an empty database, and finalizes new blocks")),
+            Worked)),
     ];
 
     /// <remarks>flow-go reads the root snapshot only if its database has no state (initState in cmd/scaffold.go).
@@ -61,14 +64,12 @@ internal sealed class BySpork() : Playbook("spork", "the stop")
         [
             ("A spork needs an empty database", "A node that keeps its data ignores the new root snapshot, and "
                 + $"resumes the old chain. {NodeScripts.Check} cannot tell the two chains apart."),
-            ("Live settings", $"The restart erases what set-config has set. The first lines of {NodeScripts.Check} "
-                + "say how to save it."),
         ],
     };
 
     public override string CallOff(BriefOrder order) =>
-        "If the root snapshot is not ready, and only before any node has started from it. Flow's guide empties the "
-            + "databases at the stop, so the old chain can then resume only from copies of them.";
+        "If the root snapshot is not ready, and only before any node has started from it. The old chain can resume "
+            + "only from its databases, which Flow's guide empties. Have operators copy them first.";
 
     public override string InsteadOfFaulty(BriefOrder order) => "Wait for a fixed release.";
 

@@ -44,8 +44,8 @@ public sealed class Preparations(BriefOrder order, int clusters)
     /// <remarks>It allows as long as mainnet's one outage in an HCU took. A long window spans DKGs in any case.
     /// </remarks>
     internal string? RepairInDkg =>
-        order is { At: { } at, Epoch: { IsFallback: false } epoch, IsShort: true } && Keyless == 0
-        && epoch.Until(at + AtRisk, order.Lengths)
+        order is { At: { } at, Epoch: { IsFallback: false } epoch, IsShort: true, HasNodeSteps: true }
+        && Keyless == 0 && epoch.Until(at + AtRisk, order.Lengths)
             .FirstOrDefault(one => one.KeysUntil + Commit > at) is { } near
             ? FormattableString.Invariant($"The DKG runs from {near.KeysFrom:yyyy-MM-dd HH:mm} to ")
                 + FormattableString.Invariant($"{near.KeysUntil:HH:mm}, and on until its result is sealed. ")
@@ -189,9 +189,10 @@ public sealed class Preparations(BriefOrder order, int clusters)
     };
 
     /// <summary>Warns about the DKG: a consensus node that restarts during it has no random beacon key in the next
-    /// epoch.</summary>
+    /// epoch. A spork begins a new epoch with its own keys, so it needs no warning.</summary>
     private IEnumerable<(string, string)> Keys()
     {
+        if (!order.HasNodeSteps) yield break;
         const string name = "Distributed key generation (DKG)";
         EpochLengths lengths = order.Lengths;
         string phase = Words.Time(lengths.SecondsOf(lengths.KeyViews));

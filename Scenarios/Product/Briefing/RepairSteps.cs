@@ -127,8 +127,8 @@ internal static class RepairSteps
             "Call, and restart no other consensus node.")],
         RunbookStep.Spork => [new("Spork", Who.Governance,
             "Restart the network from the last sealed block, with a new epoch and new keys. Every node needs an empty "
-                + $"database. Operators follow Flow's guide ({BySpork.Guide}).", NodeScripts.State,
-            "HEALTHY.", StallSteps.GoThere)],
+                + $"database. Operators follow Flow's guide ({BySpork.Guide}).", null,
+            $"{BySpork.Worked}.", StallSteps.GoThere)],
         _ => [],
     };
 

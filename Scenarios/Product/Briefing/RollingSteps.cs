@@ -45,12 +45,12 @@ internal static class RollingSteps
     {
         if (order.HasNodeSteps)
         {
-            return BeforeLeaving(order, order.Inventory.To, ReleaseCheck(order),
+            return BeforeLeaving(order, Reinstalling(order.Inventory.To), ReleaseCheck(order),
                 Decision(order.Plan.Abandoned, order.Inventory.To));
         }
 
         // A spork's runbook has no preparation, which otherwise fetches the tool.
-        return BeforeLeaving(order, order.Inventory.To,
+        return BeforeLeaving(order, "The new chain inherits any incorrect results in its root state.",
             NodeScripts.FetchTool(Who.Execution, "your node's version", "Call."), ReleaseCheck(order),
             new("Choose the root state", Who.Coordinator, "Extract it only from a node that matches the last seal.",
                 null, "The node prints HEALTHY or STALLED, or the tool finds no mismatch up to that seal.",
@@ -58,15 +58,17 @@ internal static class RollingSteps
     }
 
     /// <summary>The section with which an HCU begins if execution nodes run its release too early.</summary>
-    public static SheetPart BeforeRevert(BriefOrder order) => BeforeLeaving(order, order.Plan.Previous,
+    public static SheetPart BeforeRevert(BriefOrder order) => BeforeLeaving(order, Reinstalling(order.Plan.Previous),
         Decision(order.Inventory.To.ToString(), order.Plan.Previous),
         new("Revert", Who.Execution, $"Restart with {order.Plan.Previous}, as 'Who does what?' says. "
                 + StopText.Condition(order.RestartRule, Role.Execution),
             NodeScripts.State, "HEALTHY.", "Begin no other batch. Call unless the node is LAGGING."));
 
-    private static SheetPart BeforeLeaving(
-        BriefOrder order, Upgrades.SemanticVersion target, params SheetStep[] next) =>
-        new(CompareFirst, $"Reinstalling {target} repairs no diverged node. Do not overwrite your backups.")
+    private static string Reinstalling(Upgrades.SemanticVersion target) =>
+        $"Reinstalling {target} repairs no diverged node. Do not overwrite your backups.";
+
+    private static SheetPart BeforeLeaving(BriefOrder order, string why, params SheetStep[] next) =>
+        new(CompareFirst, why)
         {
             Steps =
             [
@@ -88,8 +90,10 @@ internal static class RollingSteps
             ? FormattableString.Invariant($"protocol version {known}") : "the current protocol version";
         string boundary = order.Versions?.Boundaries.Count > 0 ? ""
             : " It is not below the version boundary, which --snapshot checks.";
+        string fits = order.HasNodeSteps ? $"It supports {protocol}, and can open the data of {order.Plan.Abandoned}."
+            : $"It can start from a root snapshot and root state that come from {order.Plan.Abandoned}.";
         return new("Check the older version", Who.Coordinator, $"Ask the maintainers of {order.Inventory.To}.", null,
-            $"It supports {protocol}, and can open the data of {order.Plan.Abandoned}.{boundary}", "Do not downgrade.");
+            fits + boundary, "Do not downgrade.");
     }
 
     private static SheetStep Decision(string faulty, Upgrades.SemanticVersion target) =>

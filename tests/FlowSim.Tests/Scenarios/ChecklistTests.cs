@@ -50,6 +50,29 @@ public sealed class ChecklistTests
             .And.Contain(" https://developers.flow.com/protocol/node-ops/node-operation/network-upgrade\n"));
     }
 
+    /// <summary>The epoch's DKG begins an hour after the spork.</summary>
+    [Test]
+    public void A_spork_has_no_text_of_a_rollout([Values("0.49.0", "0.51.0")] string version, [Values] bool isDated)
+    {
+        using RunbookFleet fleet = FleetOn("spork", version);
+        DateTime at = new(2999, 1, 13, 14, 0, 0, DateTimeKind.Utc);
+        EpochAhead epoch = new(at.AddHours(1), at.AddHours(3), at.AddHours(9));
+        if (isDated) fleet.Order = fleet.Order with { At = at, Epoch = epoch };
+        using StringWriter markdown = new();
+        SheetText.Write(markdown, fleet.Sheet);
+        Assert.That(markdown.ToString(), Does.Not.Match("DKG|Live settings|Reinstalling|backups|open the data")
+            .And.Contain(isDated ? "Stop at 14:00." : "Stop at the announced time.")
+            .And.Contain("Have operators copy them first").And.Contain("copy the node's data before you clear it"));
+    }
+
+    /// <summary>The old chain is HEALTHY too.</summary>
+    [Test]
+    public void The_script_does_not_confirm_the_spork_of_a_repair()
+    {
+        using RunbookFleet fleet = FleetOn("rolling", "0.49.0");
+        Assert.That(fleet.Sheet.Step("Spork").Text, Does.Not.Match("HEALTHY|check-node").And.Contain(BySpork.Worked));
+    }
+
     [Test]
     public void A_downgrade_in_a_stall_leads_to_a_rollback()
     {
