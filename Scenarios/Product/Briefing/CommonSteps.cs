@@ -9,6 +9,14 @@ internal static class CommonSteps
 {
     public const string Checking = "Check the node", WithoutKey = "Allow a start without a key";
 
+    public const string Watching = "Watch sealing";
+
+    /// <summary>What every turn and batch requires, as no node's check shows that others accept its work.</summary>
+    public const string Progress =
+        $"The chain progresses: '{Watching}' has just shown that blocks and new transactions are sealed.";
+
+    public const string NoProgress = "the chain does not progress for 2 min";
+
     /// <summary>What a consensus node logs as it exits (flow-go, cmd/consensus/main.go).</summary>
     public const string KeyMissing = "failed to find a valid beacon key";
 
@@ -94,8 +102,10 @@ internal static class CommonSteps
         if (order.Plan.IsDowngrade) yield return FindBackup(order.Plan);
 
         // The backup's restart may be what first opens an admin port.
-        yield return new("Watch sealing", Who.Coordinator, $"Repeat this until the end, on {NodeScripts.Witness}.",
-            NodeScripts.State, "HEALTHY.", "If STALLED or STUCK lasts 2 min"
+        yield return new(Watching, Who.Coordinator, $"Repeat this until the end, on {NodeScripts.Witness}. The script "
+                + "sees no transactions, so each time also send a few of your own, through an access node on "
+                + $"{order.Inventory.To} if there is one.", NodeScripts.State,
+            "HEALTHY, and those transactions are sealed.", "If STALLED, STUCK or an unsealed transaction lasts 2 min"
                 + (order.Playbook is ByHeight ? " beyond the planned pause" : "") + $", go to '{StallSteps.Question}'");
     }
 

@@ -23,10 +23,9 @@ internal static class RestartText
             $"Spread a role's batches evenly over its period. First collect the reports of '{CommonSteps.Checking}'"
                 + (again.Length > 0 ? $" and '{Rechecking}'." : ".")
                 + (plan.Restarting(Role.Consensus).Count > 0 ? StopText.Keys(rule) : ""),
-            null, "The chain progresses: blocks and new transactions are sealed. Every node of the previous batch is "
-                + "HEALTHY"
+            null, $"{CommonSteps.Progress} Every node of the previous batch is HEALTHY"
                 + (again.Length > 0 ? ", and so is every node that was checked again." : "."),
-            $"If the chain does not progress for 2 min, or a node {NodeScripts.Fails} or reports a chunk fault, stop "
+            $"If {CommonSteps.NoProgress}, or a node {NodeScripts.Fails} or reports a chunk fault, stop "
                 + $"the restarts of all roles, and go to '{StallSteps.Question}' For any other node, wait, even if "
                 + "that is late. If a node was offline before the upgrade and cannot return, restart one node of its "
                 + "role at a time, and expect stalls. Even then, over two thirds of the consensus weight and of each "

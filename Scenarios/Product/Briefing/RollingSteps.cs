@@ -17,9 +17,10 @@ internal static class RollingSteps
             "Do so before the first turn and at the end of every turn, whatever the node's version. Report the output.",
             NodeScripts.State, "HEALTHY.", "Repeat it after LAGGING. After any other answer, call at once.");
         yield return new("Call the next turn", Who.Coordinator, "First collect those reports.", null,
-            "Every execution node is HEALTHY, and no upgraded node has exited or stays offline.",
-            "Wait for a node that is LAGGING. For anything else, stop the restarts of all roles. "
-                + StallSteps.GoThere);
+            $"{CommonSteps.Progress} Every execution node is HEALTHY, and no upgraded node has exited or stays "
+                + "offline.",
+            $"Wait for a node that is LAGGING. If {CommonSteps.NoProgress}, and for anything else, stop the restarts "
+                + $"of all roles. {StallSteps.GoThere}");
         yield return new("Restart and soak", Who.Owner,
             $"Restart with {order.Inventory.To}. Let the node run until the end of its turn, and for at least "
                 + $"{RollingText.Exact(rolling.Soak)} after its first HEALTHY.", NodeScripts.State,
@@ -32,8 +33,10 @@ internal static class RollingSteps
     {
         yield return new("Call the next turn", Who.Coordinator,
             $"Allow no soak: while two execution nodes run {plan.Abandoned}, its bug can halt the network.", null,
-            rule.CanSpareAny(Role.Execution) ? "Two other execution nodes are HEALTHY." : "The other node is HEALTHY.",
-            $"Wait for that, also during a rollback. If nodes print STALLED, go to '{StallSteps.Question}'");
+            $"{CommonSteps.Progress} "
+                + (rule.CanSpareAny(Role.Execution) ? "Two other execution nodes are" : "The other node is")
+                + " HEALTHY.",
+            $"Wait for that, also during a rollback. If {CommonSteps.NoProgress}, go to '{StallSteps.Question}'");
         yield return new("Restart", Who.Owner, $"Restart with {plan.Inventory.To} when your turn is called.",
             NodeScripts.State, "HEALTHY.",
             "If the node exits or prints DIVERGED, roll it back and re-execute. If that happens again, call: results "

@@ -1,4 +1,6 @@
 using FlowSim.Analysis.Report.Page;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Briefing;
 
@@ -9,6 +11,7 @@ internal static class StallSteps
     public const string GoThere = $"Go to '{Question}'";
     public const string WaitOrGo = $"Repeat the check while LAGGING improves, or else go to '{Question}'";
     public const string Comparing = "Compare the unsealed results";
+    public const string NoTransactions = "Blocks are sealed, but new transactions are not.";
 
     public static SheetPart[] Parts(BriefOrder order, IReadOnlyList<Outcome> outcomes) =>
     [
@@ -37,7 +40,7 @@ internal static class StallSteps
                     $"A consensus node exits with '{CommonSteps.KeyMissing}'.",
                     $"Change no version. Go to '{CommonSteps.WithoutKey}'.",
                 ],
-                .. NotVoting(order),
+                .. NotVoting(order), .. NotCollecting(order),
                 .. FailureCause.Of(order, outcomes)
                     .Select(one => (string[])[one.Cause.Seen(order), one.Cause.Remedy(order)]),
                 [
@@ -60,7 +63,7 @@ internal static class StallSteps
     private static IEnumerable<string[]> NotVoting(BriefOrder order)
     {
         if (order.Plan.Restarting(Role.Consensus).Count == 0) yield break;
-        string before = order.Plan.IsDowngrade ? order.Plan.Abandoned : order.AfterRepair;
+        string before = Before(order);
         yield return
         [
             $"A consensus node on {order.Inventory.To} {NodeScripts.Fails}, or finalization has halted since such "
@@ -70,4 +73,28 @@ internal static class StallSteps
                 + "do not vote, check their network, clock and weight.",
         ];
     }
+
+    /// <summary>The row for a version that loses transactions before they reach a block; none unless the plan restarts
+    /// a role on their way.</summary>
+    private static IEnumerable<string[]> NotCollecting(BriefOrder order)
+    {
+        Role[] roles = [.. ((Role[])[Role.Access, Role.Collection, Role.Consensus])
+            .Where(role => order.Plan.Restarting(role).Count > 0)];
+        if (roles.Length == 0) yield break;
+        string nodes = $"{Words.List([.. roles.Select(NodesFormat.NameOf)])} nodes";
+        string back = $"Stop the rollout. Return the restarted {nodes} to {Before(order)}, one at a time"
+            + $"{(roles.Length > 1 ? " and in that order" : "")}, until transactions are sealed."
+            + (roles.Contains(Role.Consensus) ? StopText.Keys(order.RestartRule) : "");
+        yield return
+        [
+            NoTransactions,
+            order.Playbook is ByHeight or AfterHeight
+                ? "Restart no access node that still runs, and ask for a fixed release. Do not roll back the upgrade."
+                : !order.Plan.IsDowngrade ? back
+                : $"If that began before the downgrade, continue with the {nodes}. If it began later: {back}",
+        ];
+    }
+
+    /// <summary>The version to which a rollout's nodes return.</summary>
+    private static string Before(BriefOrder order) => order.Plan.IsDowngrade ? order.Plan.Abandoned : order.AfterRepair;
 }

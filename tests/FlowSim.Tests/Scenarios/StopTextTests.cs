@@ -144,6 +144,23 @@ public sealed class StopTextTests
         Assert.That(sheet.Step("Configure the node").Action, Does.Contain("--loglevel info"));
     }
 
+    [TestCase("rolling", "0.49.0", 2, "access, collection and consensus nodes to 0.49.0")]
+    [TestCase("rolling", "0.51.0", 2, "If that began before the downgrade, continue")]
+    [TestCase("protocol-version", "0.49.0", 2, "once the view is set, 0.50.0 or its fix")]
+    [TestCase("hcu", "0.49.0", 0, "Restart no access node that still runs")]
+    public void Every_rollout_watches_new_transactions(string strategy, string version, int calls, string repair)
+    {
+        using RunbookFleet fleet = new(strategy, 10, [7, 7, 3, 3, 2], edit: row => row.Replace("0.49.0", version));
+        Sheet sheet = fleet.Sheet;
+        Assert.That(sheet.Step(CommonSteps.Watching).Text,
+            Does.Match("send a few.*Expect: .*transactions are sealed.*unsealed transaction lasts 2 min"));
+        Assert.That(sheet.Steps().Where(step => step.Name is "Call the next turn" or "Call each batch")
+                .Select(step => step.Text).ToArray(),
+            Has.Length.EqualTo(calls).And.All.Contain(CommonSteps.Progress).And.All.Contain(CommonSteps.NoProgress));
+        Assert.That(sheet.Parts.SelectMany(part => part.Table).Single(row => row[0] is StallSteps.NoTransactions)[1],
+            Does.Contain(repair));
+    }
+
     /// <summary>All verifiers reject the chunks of one block.</summary>
     [TestCase("", true), TestCase(", { act: verify-again, after: 20s }", false), Long]
     public void Verifying_again_ends_the_stall_and_reinstalling_does_not(string step, bool isStuck)
