@@ -101,7 +101,7 @@ internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
     }
 
     public override string Seen(BriefOrder order) => (RepairSteps.IsRolling(order)
-        ? "The execution nodes' results agree, and sealing is live or has stalled."
+        ? "The execution nodes' results agree."
         : "Sealing has stalled, no execution node upgraded early, and their results agree.")
         + $" Verification nodes report a chunk fault: their logs have {NodeScripts.FaultLines}.";
 

@@ -9,7 +9,7 @@
 #       DIVERGED     1  Its result for a sealed block is not the sealed one.
 #       UNKNOWN      2  The arguments, an answer or the clock cannot be used, or the ports are not of one node.
 #       LAGGING      3  It has not caught up or shown its work yet, or sealing has a backlog. Or it 'fails at its job':
-#                       it does not vote. Or it 'has unapproved chunks': only its log tells whether it is just busy.
+#                       it does not vote. Or it 'has unapproved chunks': search its log for chunk faults.
 #       STALLED      4  It follows the chain, but nothing is sealed. It may have diverged after the last seal.
 #       STUCK        5  It finalizes no block: it hangs or is cut off, or finalization has halted.
 #       UNREACHABLE  6  A port does not answer.
@@ -233,7 +233,7 @@ check_consensus() {
 # rejects it. So one reading of 0 shows that it has rejected none since its start, but a busy node may never have one.
 check_verification() {
   now=$(metric verification_verifier_result_approvals_total) || now=0
-  clean_log='it is only busy, and counts as HEALTHY'
+  clean_log='the node counts as HEALTHY'
   if [ "$now" -le "$approvals" ]; then
     behind="the node has approved no chunk for $waited s, and may have been assigned none"
     clean_log="repeat the check: it has approved none for $waited s"

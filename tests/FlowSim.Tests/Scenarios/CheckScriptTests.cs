@@ -48,7 +48,7 @@ public sealed class CheckScriptTests
     public async Task The_log_decides_on_unapproved_chunks(int perPoll, int busyWith, int all) => Assert.That(
         await new ScriptedNode(Role.Verification) { Rejects = perPoll, Unapproved = _ => busyWith }.Check(),
         Does.StartWith(Invariant($"{Unapproved} ({all}). Search its log")).And.Contain("'chunk fault'")
-            .And.Contain("counts as HEALTHY").And.Not.Contain(NodeScripts.Fails));
+            .And.Contain("neither, the node counts as HEALTHY").And.Not.Contain(NodeScripts.Fails));
 
     /// <summary>A verifier that hangs in its chunks logs no fault.</summary>
     [Test]

@@ -126,8 +126,8 @@ public sealed class StopTextTests
         IReadOnlyList<IReadOnlyList<string>> repairs = sheet.Parts.Single(one => one.Question is "Which repair?").Table;
         Assert.That(repairs.Single(row => row[0].Contains(NodeScripts.Fails))[1],
             Does.Contain("does not vote to 0.49.0"));
-        Assert.That(repairs.Single(row => row[0].Contains("'chunk fault'"))[1],
-            Does.Contain("After a stall: re-verify and finish"));
+        Assert.That(string.Join('|', repairs.Single(row => row[0].Contains("'chunk fault'"))),
+            Does.Match(@"results agree\. .*\|.*After a stall: re-verify and finish"));
     }
 
     /// <summary>The script passes a node whose messages nobody can read, and a busy verifier never passes it.</summary>
