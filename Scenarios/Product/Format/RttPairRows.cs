@@ -14,7 +14,7 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
     public static RttPairs? Find(IReadOnlyList<IReadOnlyList<YamlScalar>> rows)
     {
         if (rows.Any(RttPairs.NamesBothEnds)) return null;
-        (int, int)?[] layouts = [.. rows.Where(row => row.Any(IsNumber)).Select(NameColumns)];
+        (int, int)?[] layouts = [.. rows.Where(row => row.Any(IsNumber) && !IsNumbering(row)).Select(NameColumns)];
         if (layouts.Length == 0) return null;
         IGrouping<(int, int)?, (int, int)?> usual = layouts.GroupBy(layout => layout).MaxBy(alike => alike.Count())!;
         // A matrix can have a few such rows too: a title, or a row with a word on the diagonal.
@@ -48,13 +48,18 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
             ? (one, other)
             : null;
 
+    /// <summary>Whether a row is the header 0,1,2 of a data frame without column names, after any index.</summary>
+    private static bool IsNumbering(IReadOnlyList<YamlScalar> row) =>
+        row.Select(cell => cell.Text).SkipWhile(text => text.Length == 0).ToArray() is { Length: > 2 } texts
+        && texts.Index().All(text => text.Item == text.Index.ToString(CultureInfo.InvariantCulture));
+
     private static bool IsName(YamlScalar cell) => !IsNumber(cell) && !IsPlaceholder(cell);
 
     /// <summary>Whether a row has both names, and a number or a placeholder for one.</summary>
     private bool IsPair(IReadOnlyList<YamlScalar> row) => row.Count > second && IsName(row[first])
         && IsName(row[second]) && row.Any(cell => cell.Text.Length > 0 && !IsName(cell));
 
-    /// <summary>The first row of words directly above a pair; -1 for none.</summary>
+    /// <summary>The first row of headings directly above a pair; -1 for none.</summary>
     private int Header()
     {
         HashSet<string> places =
@@ -72,8 +77,8 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
         return -1;
     }
 
-    private bool MayBeHeader(IReadOnlyList<YamlScalar> row) => row.Count > second && !row.Any(IsNumber)
-        && row.Where((_, column) => column != first && column != second).Any(IsName);
+    private bool MayBeHeader(IReadOnlyList<YamlScalar> row) => row.Count > second && (IsNumbering(row)
+        || (!row.Any(IsNumber) && row.Where((_, column) => column != first && column != second).Any(IsName)));
 
     private int[] NumericColumns(int header)
     {
@@ -84,7 +89,7 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
     }
 
     private bool HasNumberForName(IReadOnlyList<YamlScalar> row) =>
-        row.Count > second && (IsNumber(row[first]) || IsNumber(row[second]));
+        row.Count > second && (IsNumber(row[first]) || IsNumber(row[second])) && !IsNumbering(row);
 
     /// <summary>A matrix may label its rows twice, as by continent and city. But its regions also head other columns,
     /// while the headings of pairs occur in no other column.</summary>

@@ -28,6 +28,11 @@ internal sealed record RttPairs(int Header, int From, int To, int Time)
         new($"^(?!.*({Spread}|{Tally})).*({Timing})", AnyCase),
     ];
 
+    /// <summary>The heading of a standard deviation or a count, whatever other words it has.</summary>
+    private static readonly Regex NoTime = new(
+        @"(?<![a-z])std|std(?![a-z])|^(n|num|number)[ _-]|(^|[ _-])(n|num|count|cnt)\z|(sent|received|lost)\z",
+        AnyCase);
+
     /// <summary>A heading such as "pings", which means times only if no other does.</summary>
     private static readonly Regex Doubtful = new($"^(?!.*({Spread})).*({Timing})", AnyCase);
 
@@ -42,23 +47,36 @@ internal sealed record RttPairs(int Header, int From, int To, int Time)
         if (from < 0 || to < 0 || from == to) return null;
         int[] others = [.. Enumerable.Range(0, names.Count).Except([from, to])];
         if (others.Length == 0) throw names[^1].At.Error("the header has no column of times, such as 'ms'");
-        return new(header, from, to, BestOf(others, names, [.. Typical, Doubtful]) ?? others[0]);
+        int? time = Exact(others.Where(IsNumeric), names) ?? BestOf(others, names, [.. Typical, Doubtful]);
+        return new(header, from, to, time ?? MayBeTimes(others, names).DefaultIfEmpty(others[0]).First());
+
+        bool IsNumeric(int column) => rows.Skip(header + 1).TakeWhile(row => !NamesBothEnds(row))
+            .SelectMany(row => row.Skip(column).Take(1)).Where(cell => !RttTable.IsPlaceholder(cell))
+            .Select(RttTable.IsNumber).Distinct().ToArray() is [true];
     }
 
-    /// <summary>The one of the columns whose heading names a typical RTT; null for none.</summary>
-    public static int? TypicalOf(int[] columns, IReadOnlyList<YamlScalar> names) => BestOf(columns, names, Typical);
+    /// <summary>The one of the numeric columns whose heading names a typical RTT; null for none.</summary>
+    public static int? TypicalOf(int[] columns, IReadOnlyList<YamlScalar> names) =>
+        Exact(columns, names) ?? BestOf(columns, names, Typical);
 
     /// <summary>Whether one of two headings says that the destination comes first.</summary>
     public static bool AreReversed(YamlScalar first, YamlScalar second) =>
         Destination.IsMatch(first.Text) || Source.IsMatch(second.Text);
+
+    private static int? Exact(IEnumerable<int> columns, IReadOnlyList<YamlScalar> names) => columns
+        .Where(column => names[column].Text.Equals("rtt", StringComparison.OrdinalIgnoreCase))
+        .Select(int? (column) => column).FirstOrDefault();
+
+    private static IEnumerable<int> MayBeTimes(int[] columns, IReadOnlyList<YamlScalar> names) =>
+        columns.Where(column => !NoTime.IsMatch(names[column].Text));
 
     /// <summary>The first of the columns whose heading matches the earliest pattern; null for none.</summary>
     private static int? BestOf(int[] columns, IReadOnlyList<YamlScalar> names, Regex[] patterns)
     {
         foreach (Regex pattern in patterns)
         {
-            int found = Array.FindIndex(columns, column => pattern.IsMatch(names[column].Text));
-            if (found >= 0) return columns[found];
+            int found = MayBeTimes(columns, names).FirstOrDefault(column => pattern.IsMatch(names[column].Text), -1);
+            if (found >= 0) return found;
         }
 
         return null;

@@ -130,6 +130,12 @@ public sealed class FoundTableTests
     [TestCase("from,to,date,pings\n", "2026-01-02,RTT"), TestCase("von,nach,Wert\n", "RTT")]
     [TestCase("", "RTT"), TestCase(",,ms\n", "RTT"), TestCase("a,b,tool,value\n", "fping,RTT")]
     [TestCase("Measured,in,2026\nour,own,times\na,b,ms\n", "RTT"), TestCase("tokyo,virginia,ms\n", "RTT")]
+    [TestCase("0,1,2\n", "RTT"), TestCase("a,b,avg_hops,RTT\n", "9,RTT"), TestCase("from,to,time,rtt\n", "17,RTT")]
+    [TestCase("a,b,rtt_std,rtt_ms\n", "2,RTT"), TestCase("from,to,rtt_n,ms\n", "900,RTT")]
+    [TestCase("a,b,num_pings_sent,latency\n", "900,RTT"), TestCase("from,to,pings_received,value\n", "900,RTT")]
+    [TestCase("from,to,rtt_std,value\n", "2,RTT"), TestCase("from,to,rtt,avg\n", "1/2/3,RTT")]
+    [TestCase("from,to,rtt,avg\n", ",RTT"), TestCase("from,to,rtt_std\n", "RTT")]
+    [TestCase("from,to,host,lastdelay\n", "h,RTT"), TestCase("from,to,host,rtt (n=100)\n", "h,RTT")]
     public void Rows_that_begin_with_two_names_are_pairs(string header, string cells) => Assert.That(
         Matrix(header + string.Join('\n',
             Pairs().Select(pair => $"{pair.From},{pair.To},{cells.Replace("RTT", pair.Ms)}"))),
@@ -141,6 +147,7 @@ public sealed class FoundTableTests
     [TestCase("tool,continent,city,a,b\nfping,europe,a,1,10\nfping,asia,b,20,1")]
     [TestCase(",a,b,note\na,1,10,checked\nb,20,1,checked")]
     [TestCase("Measured,in,2026\n,a,b\na,1,10\nb,20,1")]
+    [TestCase(",0,1,2\n0,a,b,10\n1,b,a,20"), TestCase("0,1,2\na,b,10\n0,1,2\nb,a,20")]
     public void Pairs_and_matrices_that_look_alike_are_told_apart(string text) =>
         Assert.That(Matrix(text), Is.EqualTo(Matrix("from,to,ms\na,b,10\nb,a,20")));
 
@@ -154,6 +161,8 @@ public sealed class FoundTableTests
     [TestCase("from\\to,a,b\na,0,8,91,5\nb,91,5,0,7", "m.csv:2:1: this line has 5 cells, but the header has 3")]
     [TestCase("from\\to,a,b\na,1,fast\nb,2,1", "m.csv:2:5: 'fast' is not a number")]
     [TestCase("p,q,pings,value\na,b,900,40", "m.csv:1:1: cannot tell which column has the round-trip times")]
+    [TestCase("0,1,2,3\na,b,900,40", "m.csv:1:1: cannot tell which column has the round-trip times")]
+    [TestCase("p,q,rtt_n,rtt_std\na,b,900,4", "m.csv:1:1: cannot tell which column has the round-trip times")]
     [TestCase("a,b,40\na,c,timeout\nb,c,50", "m.csv:2:5: 'timeout' is not a number")]
     [TestCase("p,q,ms\na,b,91,5", "m.csv:2:1: this line has 4 cells, but the header has 3")]
     public void What_may_be_meant_otherwise_is_refused(string text, string mistake) => Assert.That(
