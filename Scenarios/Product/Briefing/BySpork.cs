@@ -1,6 +1,7 @@
 using FlowSim.Analysis.Report.Page;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
+using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Briefing;
 
@@ -17,6 +18,10 @@ internal sealed class BySpork() : Playbook("spork", "the announced time")
 
     /// <summary>What shows that a node is on the new chain. HEALTHY does not, as the old chain passes too.</summary>
     public const string Worked = "The node began with an empty database, and finalizes new blocks";
+
+    /// <summary>The delay that 1 in 1,000 starts exceeds. Sealing may need the slowest operator, and a run that ends
+    /// before that start reads as a halt. Slow operators need three times as long.</summary>
+    private static SimDuration Slowest => new(OperatorSpec.Assumed.SwapDelay.Value(ulong.MaxValue / 1_000 * 999));
 
     public override IReadOnlyList<string> Assumed =>
     [
@@ -81,12 +86,12 @@ internal sealed class BySpork() : Playbook("spork", "the announced time")
             Options = Yaml.Mapping(("image", Rehearsal.ImageOf(step.Version)),
                 ("at", Rehearsal.Text(Start + step.From)), ("preparation", Rehearsal.Text(step.Until - step.From))),
         };
-        var planned = Rehearsal.AsPlanned(upgrade, Start + step.Until + Loading(order) + Rest.Times(3));
+        var planned = Rehearsal.AsPlanned(upgrade, Start + step.Until + Slowest + Loading(order) + Rest);
         return
         [
             planned,
             planned.Variant("slow-operators", "If operators take 15 min instead of 5 once the snapshot is ready",
-                upgrade.With("operators", Slow("swap-delay", "15m", 0.6)), Rest.Times(4)),
+                upgrade.With("operators", Slow("swap-delay", "15m", 0.6)), Slowest.Times(2)),
         ];
     }
 }

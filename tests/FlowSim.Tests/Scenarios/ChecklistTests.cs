@@ -65,6 +65,18 @@ public sealed class ChecklistTests
             .And.Contain("Have operators copy them first").And.Contain("copy the node's data before you clear it"));
     }
 
+    /// <summary>A run that ends while the network waits for an operator would count as a halt.</summary>
+    [TestCase("as-planned"), TestCase("slow-operators")]
+    public void A_simulated_spork_outlasts_its_slowest_operators(string scenario)
+    {
+        using RunbookFleet fleet = FleetOn("spork", "0.49.0");
+        Rehearsal rehearsal = fleet.Scenario(scenario);
+        UpgradeSpec upgrade = fleet.Planned(rehearsal).Spec.Upgrade!;
+        SimDuration delay = new(upgrade.Operators.SwapDelay.Value(ulong.MaxValue / 1_000 * 999));
+        SimTime lastStart = upgrade.Strategy.Spork!.At + upgrade.Strategy.Spork.Preparation + delay;
+        Assert.That((SimTime.Zero + rehearsal.Length - lastStart).TotalSeconds, Is.GreaterThan(290));
+    }
+
     /// <summary>The old chain is HEALTHY too.</summary>
     [Test]
     public void The_script_does_not_confirm_the_spork_of_a_repair()
