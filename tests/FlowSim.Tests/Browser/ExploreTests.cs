@@ -66,8 +66,8 @@ public sealed class ExploreTests
             Assert.That(double.Parse(shown.Split(' ')[0], CultureInfo.InvariantCulture),
                 Is.EqualTo(estimate.GetProperty("value").GetDouble()).Within(0.0051));
             Assert.That(await report.Texts(".stat-note"), Is.All.Contain("800ms+KI=0.6"), "one baseline for all");
-            Assert.That(await report.Texts(".panel:first-child .legend text"),
-                Has.One.StartWith("target view time " + set.Replace("+KI=", ", KI ")));
+            Assert.That(string.Join(' ', await report.Texts(".panel:first-child .callout text")),
+                Does.Contain("target view time " + set.Replace("+KI=", ", KI ")));
             Assert.That(await report.Texts(".column .name"), Is.EqualTo(new[] { "800ms+KI=0.6 (baseline)", set }));
             Assert.That(drawn.Add(await Line(report)));
             Assert.That(await report.Scrolling(), Is.Empty);

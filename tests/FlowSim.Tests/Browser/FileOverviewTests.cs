@@ -33,7 +33,7 @@ public sealed class FileOverviewTests
             Assert.That(await report.Text("#question"), Is.EqualTo(answer));
             Assert.That(await report.Text("#findings"),
                 Does.Match("symptoms in .*counted").And.Contain("Nodes diverged in 1 of"));
-            Assert.That(await report.Texts(".scenarios .name"), Is.EqualTo(order));
+            Assert.That(await report.Texts(".scenarios .note > .name"), Is.EqualTo(order));
             Assert.That(await report.Texts(".figure:has(svg, table)"), Has.Length.EqualTo(order.Length));
             Assert.That((await report.Texts(".problems"))[^3..], Has.ItemAt(0).Contain("wrong rules")
                 .And.ItemAt(1).Contain("divergence").And.ItemAt(1).Contain("crash loop").And.ItemAt(2).Contain("halt"));

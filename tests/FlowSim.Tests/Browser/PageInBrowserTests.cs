@@ -69,7 +69,7 @@ public sealed class PageInBrowserTests
         await using OpenReport report = await Open("all");
         Assert.That(await report.Text("#question"), Does.StartWith("Night of 2026-12-24"));
         await report.ChooseTab("Scenarios");
-        Assert.That(await report.Texts(".scenarios .name"),
+        Assert.That(await report.Texts(".scenarios .note > .name"),
             Has.Length.EqualTo(SomePage.All.Count).And.ItemAt(0).EqualTo("tables"));
         await report.Page.ClickAsync(".scenarios h2 button");
         await report.Until("document.querySelector('#picture table')");
