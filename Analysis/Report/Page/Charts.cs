@@ -59,6 +59,9 @@ internal sealed record Facet(string Title, string Axis, IReadOnlyList<ChartRow> 
     /// <summary>The metric whose values it shows; null for other quantities.</summary>
     internal string? Metric { get; init; }
 
+    /// <summary>The title of its chart without the other metrics; null if that stays the same.</summary>
+    internal string? TitleAlone { get; init; }
+
     internal IEnumerable<Mark> Marks => Rows.SelectMany(row => row.Marks);
 
     /// <summary>All values that the axis must reach.</summary>

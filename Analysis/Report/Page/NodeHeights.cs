@@ -111,7 +111,7 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
         TimeLine[] executed =
             [.. processes.SelectMany(Parts).Select(part => part?.Between(from, until)).OfType<TimeLine>()];
         TimeLine[] idle = [.. Pauses().Select(pause => pause.Between(from, until)).OfType<TimeLine>()];
-        List<Callout> callouts = [.. ImageLabels(executed, chain)];
+        List<Callout> callouts = [.. ImageLabels(executed, chain), .. Setbacks(from, until).Take(1)];
         if (divergence is not null)
         {
             callouts.Insert(0, new Callout(divergence.At.TotalSeconds, divergence.Height,
@@ -164,6 +164,12 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
             .First(start => start.Node == node && start.StartedAtSeconds >= pair.Before.Start.EndedAtSeconds)
             .StartedAtSeconds - pair.Before.Start.EndedAtSeconds;
     }
+
+    /// <summary>Labels the starts from an earlier state, as after a restore, at which the line drops.</summary>
+    private IEnumerable<Callout> Setbacks(double from, double until) => processes.Zip(processes.Skip(1))
+        .Where(pair => pair.First.Last[1] - pair.Second.First[1] >= StartRecorder.Near)
+        .Select(pair => pair.Second.First).Where(start => start[0] >= from && start[0] <= until)
+        .Select(start => new Callout(start[0], start[1], [Invariant($"goes back to block {start[1]}")], Pen.Idle));
 
     /// <summary>One label for each image, on the part that begins furthest behind the chain.</summary>
     private static IEnumerable<Callout> ImageLabels(TimeLine[] executed, TimeLine chain)

@@ -40,7 +40,9 @@ internal sealed record RunPicture(TimeChart Progress) : Panel
     {
         IEnumerable<TimeStrip> waves = RunEvents.Of(played).Rollouts.Select(rollout =>
             new TimeStrip("waves", [.. rollout.Select(wave => new TimeBand(wave.From, wave.Until, wave.Narrow))]));
-        IEnumerable<TimeStrip> stalls = played.Layers.Where(layer => layer.Standstills.Count > 0).Select(layer =>
+        // No height shows collection, so its stalls come from the story.
+        LayerCourse[] stages = [new("collection", played.Story?.CollectionStalls ?? [], []), .. played.Layers];
+        IEnumerable<TimeStrip> stalls = stages.Where(layer => layer.Standstills.Count > 0).Select(layer =>
             new TimeStrip($"{layer.Name} stalls", [.. Outage.Union(layer.Standstills).Select(BandOf)])
             { IsOfStalls = true });
         return [.. waves, .. stalls];

@@ -82,7 +82,8 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
         double side = Math.Sign(line.Points.Select(point => point[1])
             .FirstOrDefault(error => Math.Abs(error) > Recovery.BandSeconds));
         double[] peak = line.Points.MinBy(point => side * point[1])!;
-        return new Callout(peak[0], peak[1], [$"overshoot {ReasonText.Overshoot(named)}"], line.Pen);
+        // Other sets peak nearby, so the label names its own.
+        return new Callout(peak[0], peak[1], [line.Name, $"overshoots by {ReasonText.Overshoot(named)}"], line.Pen);
     }
 
     private IEnumerable<string> Notes(OverlaidCondition there, OverlaidSet[] sets, bool hasRecoveries)

@@ -17,9 +17,10 @@ internal sealed class ValueCharts(ScenarioResult result, JudgedStudy? judged)
     public Intervals Values(IEnumerable<string> metrics)
     {
         MetricMarks[] all = MarksOf(metrics);
-        string title = $"{(result.Sets.Count == 1 ? "Results" : "Each set")}: {MetricMarks.SummaryOf(all)}";
+        string subject = result.Sets.Count == 1 ? "Results" : "Each set";
         DivergenceOverview? rates = result.Divergence is null ? null : new(result);
-        return new Intervals("Values", title, AllSeries, [.. all.SelectMany(metric => metric.Conditions, FacetOf)]);
+        return new Intervals("Values", $"{subject}: {MetricMarks.SummaryOf(all)}", AllSeries,
+            [.. all.SelectMany(metric => metric.Conditions, FacetOf)]);
 
         Facet FacetOf(MetricMarks metric, string condition)
         {
@@ -27,7 +28,8 @@ internal sealed class ValueCharts(ScenarioResult result, JudgedStudy? judged)
             Facet facet = metric.FacetOf(condition, RowsOf(metric, condition, isRanked).Select(row => row with
             {
                 Marks = [.. row.Marks.Select(mark => mark with { Runs = metric.RunsOf(mark.Set!, condition) })],
-            }));
+            })) with
+            { TitleAlone = $"{subject}: {metric.Summary}" };
             return rates is null ? facet
                 : facet with { Rows = [.. facet.Rows.Select(row => rates.WithCases(row, facet.Metric!, condition))] };
         }

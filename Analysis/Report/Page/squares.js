@@ -83,52 +83,66 @@ kinds.divergencepicture = (panel, scenario) => {
    * @param {number} width
    * @param {number} most The largest cell.
    * @param {number} columns The conditions side by side; 0 for one below the other, with the counts beside the runs.
+   * @param {boolean} hasCounts Without them, the squares may wrap.
    */
-  const layOut = (width, most, columns) => {
+  const layOut = (width, most, columns, hasCounts) => {
     const size = width < 560 ? 11 : 13, font = size === 11 ? 'fixed tiny' : 'fixed';
-    const labels = Math.min((size === 11 ? 0.25 : 0.36) * width,
+    const labels = Math.min((size === 11 || !hasCounts ? 0.25 : 0.36) * width,
       gap + Math.max(...rows.map(row => widthOf(row.label, size))));
     const texts = columns > 0 ? 0 : gap + Math.max(...rows.map(row => widthOf(row.text, size)));
     const column = (width - labels) / Math.max(1, columns), room = column - texts - (columns > 1 ? gap : 0);
     // One column always fits, as its squares wrap.
-    if (columns !== 1 && room < Math.max(100, seeds * leastCell)) return null;
-    const cell = Math.max(leastCell, Math.min(most, Math.floor(room / Math.max(1, seeds))));
-    const wide = seeds === 0 ? room : Math.min(room, seeds * cell);
-    const tall = cell * Math.max(1, Math.ceil(seeds / Math.max(1, Math.floor(wide / cell))));
+    if (columns !== 1 && room < (hasCounts ? Math.max(100, seeds * leastCell) : 5 * leastCell)) return null;
+    const across = Math.max(1, Math.ceil(seeds / Math.max(1, Math.ceil(seeds / Math.floor(room / leastCell)))));
+    const cell = Math.max(leastCell, Math.min(most, Math.floor(room / across)));
+    const wide = seeds === 0 ? room : across * cell;
+    const tall = cell * Math.max(1, Math.ceil(seeds / across));
     /** @type {SVGElement[]} */
     const shapes = [];
     let top = 3;
     for (let first = 0; first < panel.groups.length; first += Math.max(1, columns)) {
       const groups = panel.groups.slice(first, first + Math.max(1, columns));
-      const titles = groups.map(({ title }) => title ? linesOf(title, column - gap, 13, true) : []);
+      const [titleSize, titleFont] = hasCounts ? [13, 'group-title'] : [11, 'group-title tiny'];
+      const titles = groups.map(({ title }) => title ? linesOf(title, column - gap, titleSize, true) : []);
+      if (columns > 1 && titles.flat().some(line => widthOf(line.trimEnd(), titleSize, true) > column - 4)) return null;
       shapes.push(...titles.flatMap((lines, i) => lines.length === 0 ? []
-        : [textBlock({ x: labels + i * column, y: top + 13, class: 'group-title' }, lines)]));
-      top += textLine * Math.max(...titles.map(lines => lines.length));
+        : [textBlock({ x: labels + i * column, y: top + titleSize, class: titleFont }, lines, 0, titleSize + 4)]));
+      top += (titleSize + 4) * Math.max(...titles.map(lines => lines.length));
       for (const set of new Set(groups.flatMap(group => group.rows.map(row => row.set)))) {
         const own = groups.map(group => group.rows.find(row => row.set === set)), middle = top + cell / 2 + 3;
         const name = linesOf(own.find(Boolean)?.label ?? set, labels - gap, size).map(line => line.trimEnd());
-        const counts = own.map(row => row && columns > 0 ? linesOf(row.text, column - 4, 12) : []);
+        const counts = own.map(row => row && columns > 0 && hasCounts ? linesOf(row.text, column - 4, 12) : []);
         shapes.push(textBlock({ x: labels - gap + 2, y: middle, 'text-anchor': 'end', class: font }, name, 0, size),
           ...own.flatMap((row, i) => !row ? [] : [
             ...runsIn(row, { left: labels + i * column, top, width: wide, cell }),
             columns === 0 ? shape('text', { x: labels + wide + gap - 2, y: middle, class: `${font} count` }, row.text)
               : textBlock({ x: labels + i * column, y: top + tall + 10, class: 'small count' }, counts[i], 0, 13)]));
         const below = 13 * Math.max(...counts.map(lines => lines.length));
-        top += Math.max(tall + below + (below > 0 ? 4 : 0), cell / 2 + size * name.length - 5);
+        top += Math.max(tall + below + (below > 0 || tall > cell ? 4 : 0), cell / 2 + size * name.length - 5);
       }
     }
     return { shapes, height: top };
   };
 
   /**
-   * The first layout that fits a height, or else the lowest.
+   * The first layout that fits a height, or else the lowest. Many conditions fit only without their counts, which
+   * Results has too.
    * @param {number} width
-   * @param {number} height
+   * @param {number} aim The height that leaves the panes their share.
+   * @param {number} limit The height beyond which the picture leaves the screen.
    */
-  const squaresIn = (width, height) => {
+  const squaresIn = (width, aim, limit) => {
     const columns = [...new Set([0, panel.groups.length, 3, 2, 1])].filter(one => one <= panel.groups.length);
-    const all = [36, 30, 24, 20, 17, 15].flatMap(most => columns.flatMap(count => layOut(width, most, count) ?? []));
-    return all.find(one => one.height <= height) ?? all.sort((one, other) => one.height - other.height)[0];
+    /** @type {(counts: number[], hasCounts: boolean) => { shapes: SVGElement[], height: number }[]} */
+    const layouts = (counts, hasCounts) => [36, 30, 24, 20, 17, 15, 13, leastCell]
+      .flatMap(most => counts.flatMap(count => layOut(width, most, count, hasCounts) ?? []));
+    const counted = layouts(columns, true), fitting = counted.find(one => one.height <= aim);
+    if (fitting) return fitting;
+    const [lowest] = counted.sort((one, other) => one.height - other.height);
+    if (lowest.height <= limit) return lowest;
+    const bare = layouts(columns.filter(count => count > 1), false);
+    return bare.find(one => one.height <= limit)
+      ?? [lowest, ...bare].sort((one, other) => one.height - other.height)[0];
   };
 
   /**
@@ -154,7 +168,8 @@ kinds.divergencepicture = (panel, scenario) => {
     const { width, height } = roomIn(host), hasPanes = panel.panes.length > 0;
     const legend = legendOf(panel.keys.map(outcome =>
       ({ text: outcome.text, symbol: (x, y) => outcomeShape(outcome, x - 7, y - 7, 14, 14) })), width, 14);
-    const squares = squaresIn(width, (hasPanes ? 0.3 : 1) * height - (hasPanes ? 0 : legend.height + 4));
+    const limit = height - legend.height - 4 - (hasPanes ? panesIn(width, 0).height + 4 : 0);
+    const squares = squaresIn(width, hasPanes ? Math.min(limit, 0.3 * height) : limit, limit);
     const top = squares.height + 4 + legend.height, panes = hasPanes ? panesIn(width, height - top - 4) : null;
     host.append(fill(chartOf(width, top + (panes ? panes.height + 4 : 0), panel.title), {}, [...squares.shapes,
       fill(legend.group, { transform: `translate(0 ${squares.height + 4})` }, []),

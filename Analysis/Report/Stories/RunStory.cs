@@ -67,6 +67,9 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
     /// <summary>The rows of the timeline.</summary>
     public IReadOnlyList<Chapter> MainEvents { get; private init; } = [];
 
+    /// <summary>The periods that it tells as stalls of collection, in any cluster.</summary>
+    public IReadOnlyList<Outage> CollectionStalls { get; private init; } = [];
+
     /// <summary>Whether it tells more than that the run starts and ends.</summary>
     public bool HasEvents => Chapters.Count > 2;
 
@@ -97,6 +100,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
             Clock = clock,
             Upgrade = UpgradeOutcome.Of(spec, run, log),
             TellsDivergence = troubles.TellsDivergence,
+            CollectionStalls = troubles.CollectionStalls,
             MainEvents = InOrder(EventSeries.Merged(All(byWave: true), words), words),
         };
     }

@@ -25,6 +25,10 @@ internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, Rec
     public ulong? View => Main?.View ?? diverged.Min(one => (ulong?)log.Views.After(one.Divergence!.At))
         ?? run.Health?.Overloads.Min(one => (ulong?)log.Views.After(one.During.From));
 
+    /// <inheritdoc cref="RunStory.CollectionStalls"/>
+    public Outage[] CollectionStalls => [.. Disruptions
+        .Where(one => one.Of is StalledStage.Collection && IsToldAsStall(one)).Select(one => one.During)];
+
     private bool IsHalted => symptoms.Any(one => one.Kind is SymptomKind.Halt);
 
     /// <summary>The disruptions. One that stalls its stage has the period of that stall.</summary>

@@ -15,8 +15,7 @@ internal static class ReadoutLeads
     /// </summary>
     public static bool IsAboutDivergence(ScenarioResult result)
     {
-        if (result.Divergence is null) return false;
-        if (result.Subject is not (AnswerSubject.Risk or AnswerSubject.Metrics or AnswerSubject.Price)) return false;
+        if (result is not { Divergence: not null, Subject: AnswerSubject.Risk or AnswerSubject.Metrics }) return false;
         return CountsRuns(result) || result.Decides.Take(1).Any(metric =>
             IsOfDivergence(metric) || metric is "halted" or "incorrect-seal" or "halt-or-incorrect-seal");
     }

@@ -28,6 +28,20 @@ public sealed class MainPictureTests
     }
 
     [Test]
+    public void An_overshoot_is_labelled_at_its_sets_lowest_point_with_the_value_of_the_answer()
+    {
+        Tiny tiny = Named(Gains);
+        JsonElement chart = PictureOf(tiny).All("conditions")[0];
+        JsonElement[] labels = Callouts(chart, isMarked: false);
+        Match told = Regex.Match(tiny.Result().Text("answer")!, @"by ([\d.]+ s), and defaults by ([\d.]+ s)");
+
+        Assert.That(labels.Select(label => string.Join(' ', label.Texts("rows"))),
+            Is.EqualTo([$"defaults overshoots by {told.Groups[2]}", $"low-gain overshoots by {told.Groups[1]}"]));
+        Assert.That(labels.Select(label => label.GetProperty("value").GetDouble()),
+            Is.EqualTo(chart.All("lines").Select(line => PointsOf(line).Min(point => point[1]))));
+    }
+
+    [Test]
     public void A_schedule_line_is_the_mean_of_its_runs()
     {
         Tiny tiny = Named(Gains);
@@ -138,6 +152,33 @@ public sealed class MainPictureTests
     }
 
     [Test]
+    public void A_restore_is_labelled_where_the_heights_drop()
+    {
+        using Tiny tiny = Run(RestoreStudy.Head + RestoreStudy.Scenario("tiny", "4m", "[1]"));
+        JsonElement pane = PictureOf(tiny).All("panes")[^1];
+        JsonElement label = Callouts(pane, isMarked: false)
+            .Single(one => one.Texts("rows")[0].StartsWith("goes back", StringComparison.Ordinal));
+        (string set, string seed, string node) = Subject(pane);
+        (RunSpec spec, List<TraceEvent> trace) = Trace(tiny, set, ulong.Parse(seed, CultureInfo.InvariantCulture));
+        ulong[] heights = [.. trace.Where(one => spec.Nodes[one.Node.Index].Name == node).Select(one => one.Notice)
+            .OfType<Notice.Executed>().Select(one => one.Result.Height.Value)];
+        ulong restored = heights.Zip(heights.Skip(1)).First(pair => pair.Second + 10 < pair.First).Second;
+
+        Assert.That(label.Texts("rows"), Is.EqualTo([Invariant($"goes back to block {restored}")]));
+    }
+
+    [Test]
+    public void A_metric_that_is_always_zero_yields_the_picture_to_the_next()
+    {
+        using Tiny tiny = Run(Delayed("{ name: defaults }")
+            .Replace("epoch: { behind-schedule: 20s }", "expect: { symptoms: { at-most: 0 } }")
+            .Replace("decides: [recovery-time]", "").Replace("duration: 5m", "duration: 2m"));
+
+        Assert.That(PictureOf(tiny).All("facets").Select(facet => facet.Text("axis")), Is.All.Contain("finality"));
+        Assert.That(PictureOf(tiny).Text("title"), Does.Not.Contain("symptoms"));
+    }
+
+    [Test]
     public void A_single_run_labels_its_stalls_as_its_story_tells_them()
     {
         Tiny tiny = Named(OneUpgrade);
@@ -152,6 +193,20 @@ public sealed class MainPictureTests
         Assert.That(lengths.TakeLast(2), Is.EqualTo(told.Groups.Values.Skip(1).Select(group => group.Value)));
         Assert.That(ExportedFigure.Of(tiny, MainPicture.Name).Text,
             Does.Contain("sealing stalls").And.Contain("waves"));
+    }
+
+    [Test]
+    public void A_single_run_shows_the_stall_of_collection_that_its_story_tells()
+    {
+        using Tiny tiny = Run(Upgrade("[1]", "chunks-affected: 5%",
+            "faults: [ { crash: { role: collection, count: 2 }, during: 20s..45s } ]")
+            .Replace("collection: 1", "collection: 3"));
+        JsonElement band = PictureOf(tiny).GetProperty("progress").All("strips")
+            .Single(one => one.Text("label") is "collection stalls").All("bands")[0];
+        double from = band.GetProperty("from").GetDouble(), length = band.GetProperty("until").GetDouble() - from;
+
+        Assert.That(Regex.Replace(tiny.Call("explain").Output, @"\s+", " "),
+            Does.Match(Invariant($@"\b{from:0} s Collection stops [\w ]*for {length:0} s")));
     }
 
     /// <summary>A shard file has neither a run's timeline nor its views.</summary>
