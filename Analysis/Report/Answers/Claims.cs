@@ -45,6 +45,9 @@ internal sealed record AnswerClaim(Topic Topic, ClaimRank Rank, Prose Content)
 
     /// <summary>Whether it only quotes the values behind the conclusion.</summary>
     public bool IsEvidence { get; init; }
+
+    /// <summary>Whether it names the set for those who cannot take the leader.</summary>
+    public bool IsAlternative { get; init; }
 }
 
 /// <summary>What one topic says about a result. Its sentences can be added, but only the composer reads them.</summary>
@@ -65,6 +68,13 @@ internal sealed record Claims(Topic Topic)
     }
 
     public IEnumerable<Prose?> Details { init => All = With(ClaimRank.Detail, value); }
+
+    /// <summary>Details that name the set for those who cannot take the leader.</summary>
+    public IEnumerable<Prose?> Alternatives
+    {
+        init => All = [.. All, .. value.OfType<Prose>()
+            .Select(one => new AnswerClaim(Topic, ClaimRank.Detail, one) { IsAlternative = true })];
+    }
 
     public IEnumerable<Prose?> Minor { init => All = With(ClaimRank.Minor, value); }
 

@@ -90,11 +90,12 @@ internal static class Composer
         { Blocks = [.. statement.Tables.SelectMany(table => table.Blocks)] };
     }
 
-    /// <summary>The Answer without its evidence and details: the conclusion, its qualifiers and the grave problems.
-    /// </summary>
+    /// <summary>The Answer without its evidence and details: the conclusion, its qualifiers, the grave problems
+    /// and the alternatives.</summary>
     private static string[] DecisionOf(Statement statement) => LinesOf(statement with
     {
-        Claims = [.. statement.Claims.Where(claim => claim is { Place: <= ClaimPlace.Conclusion, IsEvidence: false })],
+        Claims = [.. statement.Claims.Where(claim =>
+            claim is { Place: <= ClaimPlace.Conclusion, IsEvidence: false } or { IsAlternative: true })],
     });
 
     private static string Paragraph(IEnumerable<AnswerClaim> claims) =>

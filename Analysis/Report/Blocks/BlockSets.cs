@@ -82,7 +82,13 @@ internal sealed class BlockSets(ScenarioResult result)
     {
         if (result.Tune?.Proposals.FirstOrDefault(one => one.Set == set) is { } found) return TuneText.Changes(found);
         if (!result.Arms.Any(arm => (arm.Set, arm.Strategy) == (set, set))) return null;
-        return set switch { "hcu" => "height-coordinated upgrade", "rolling" => "node by node", _ => null };
+        return set switch
+        {
+            "hcu" => "height-coordinated upgrade",
+            "rolling" => "node by node",
+            "protocol-version" => "the new image has both the old and the new rules",
+            _ => null,
+        };
     }
 
     /// <summary>What rules a set out. The Answer ranks the others.</summary>

@@ -20,7 +20,7 @@ internal sealed record DivergencePicture(
 
     /// <summary>The picture of a study of orderings, in which each square is an ordering.</summary>
     public static DivergencePicture Draw(string scenario, LimitationsResult orderings) =>
-        new("A square for each mechanism and ordering",
+        new("Divergence by mechanism and ordering",
             [new SeedGroup("", [.. orderings.Mechanisms.Select(one => SeedRow.Count(scenario, one))])], []);
 
     /// <summary>Null without a counted run.</summary>
@@ -34,7 +34,7 @@ internal sealed record DivergencePicture(
         SeedGroup[] groups = [.. byCondition.Select(same => new SeedGroup(
             byCondition.Count > 1 ? BugTable.Heading(result, same.Key) : "",
             [.. same.Select(arm => SeedRow.Count(Series.LabelOf(result, arm.Set), arm, squares))]))];
-        return new DivergencePicture(squares is [] ? "Runs of each set, by outcome" : "A square for each set and seed",
+        return new DivergencePicture(squares is [] ? "Runs of each set, by outcome" : "Divergence by set and seed",
             groups, NodeHeights.Compare(result, runs));
     }
 }

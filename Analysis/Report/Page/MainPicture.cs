@@ -19,10 +19,10 @@ internal static class MainPicture
         if (overview.Charts.Concat(overview.More).OfType<Curves>().FirstOrDefault() is { } curve && IsSweep(result))
             return curve;
         if (result.Limitations is { } orderings) return DivergencePicture.Draw(result.Scenario, orderings);
-        Panel? leading = overview.Charts.FirstOrDefault(chart => chart is not Settings);
-        if (DivergenceDecides(result, leading) && DivergencePicture.Draw(result, runs) is { } seeds) return seeds;
+        if (ReadoutLeads.IsAboutDivergence(result) && DivergencePicture.Draw(result, runs) is { } seeds) return seeds;
         if (overview.Charts.OfType<Overlay>().FirstOrDefault() is { } schedules)
             return new SchedulePicture(result, schedules).Charts();
+        Panel? leading = overview.Charts.FirstOrDefault(chart => chart is not Settings);
         return (leading is Intervals ? StagesOfOneSet(result) : null) ?? Deciding(leading);
     }
 
@@ -33,14 +33,6 @@ internal static class MainPicture
             : null;
 
     private static bool IsSweep(ScenarioResult result) => result.Levels.Any(one => one.Level.Value is not null);
-
-    /// <summary>A scenario may ask about divergence although none occurred, and its answer is about latency.</summary>
-    private static bool DivergenceDecides(ScenarioResult result, Panel? leading)
-    {
-        if (result.Divergence is null) return false;
-        return ReadoutLeads.IsAboutDivergence(result)
-            || (leading is Intervals { Facets: [{ Metric: { } first }, ..] } && ReadoutLeads.IsOfDivergence(first));
-    }
 
     /// <summary>A chart of several metrics keeps only the first, which decides. One that is zero in all runs, as
     /// symptoms should be, shows nothing and yields to the next.</summary>

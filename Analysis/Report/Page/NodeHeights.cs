@@ -27,6 +27,9 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
 
         NodeDivergence divergence = (chosen.Simulated ?? chosen).Case.Divergence!;
         NodeHeights? spared = SparedRun(rates, chosen) is { } key ? Read(runs.Play(key), chosen.Case.Node) : null;
+
+        // A node that never got to the block was not spared by its set.
+        if (spared?.ReachedAfter(0, divergence.Height) is null) spared = null;
         (double from, double until) = harmed.Window(divergence, spared);
         TimeChart[] charts = [.. spared is null ? [] : (TimeChart[])[spared.Chart(result, from, until, null)],
             harmed.Chart(result, from, until, divergence)];
@@ -35,13 +38,13 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
         return [.. charts.Select(chart => chart with { Spans = [heights.Min(), heights.Max()] })];
     }
 
-    /// <summary>The first run of the same seed and condition in which a node never diverged, preferably one in which
-    /// none did; null for none.</summary>
+    /// <summary>The first run of the same seed and condition in which a node never diverged and the chain went on,
+    /// preferably one in which no node diverged; null for none.</summary>
     private static RunKey? SparedRun(DivergenceResult rates, WindowedCase harmed) =>
         rates.Arms.Where(arm => arm.Scenario == harmed.Run.Scenario).SelectMany(arm => arm.Counted)
-            .Where(run => run.Key.Seed == harmed.Run.Seed)
+            .Where(run => run.Key.Seed == harmed.Run.Seed && !run.IsHalted)
             .Where(run => !run.Cases.Any(one => one.Case.Node == harmed.Case.Node && one.Case.Divergence is not null))
-            .MinBy(run => (run.HasDiverged, run.IsHalted))?.Key;
+            .MinBy(run => run.HasDiverged)?.Key;
 
     /// <summary>Null if the record lacks the node's heights.</summary>
     private static NodeHeights? Read(PlayedRun? played, string node)
@@ -111,14 +114,15 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
         TimeLine[] executed =
             [.. processes.SelectMany(Parts).Select(part => part?.Between(from, until)).OfType<TimeLine>()];
         TimeLine[] idle = [.. Pauses().Select(pause => pause.Between(from, until)).OfType<TimeLine>()];
-        List<Callout> callouts = [.. ImageLabels(executed, chain), .. Setbacks(from, until).Take(1)];
+        RunKey key = played.Run.Key;
+        bool hasBothRules = result.Arms.Any(arm => arm.Set == key.Set && arm.Strategy is "protocol-version");
+        List<Callout> callouts = [.. ImageLabels(executed, chain, hasBothRules), .. Setbacks(from, until).Take(1)];
         if (divergence is not null)
         {
             callouts.Insert(0, new Callout(divergence.At.TotalSeconds, divergence.Height,
                 [Invariant($"diverges at block {divergence.Height}")], Pen.Diverged, IsMarked: true));
         }
 
-        RunKey key = played.Run.Key;
         string where = key.Origin.Variant is { } condition ? $" under {condition}" : "";
         string outcome = divergence is null ? "does not diverge" : "diverges";
         string title = Invariant($"{Series.LabelOf(result, key.Set)}{where}, seed {key.Seed}: {node} {outcome}");
@@ -152,11 +156,10 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
         double longest = pairs.Select(Offline).DefaultIfEmpty().Max();
         foreach ((Process before, Process after) in pairs)
         {
-            // Compression shortens an outage, so its length would mislead.
-            string length = played.Clock is null ? $" for {Notation.ForAge(longest).Text(longest)}" : "";
+            double gap = after.First[0] - before.Last[0];
             yield return new TimeLine("", Pen.Idle, [before.Last, [after.First[0], before.Last[1]]])
             {
-                Label = Offline((before, after)) == longest && longest >= Margin ? [$"offline{length}"] : [],
+                Label = Offline((before, after)) == longest && longest >= Margin ? [PauseText(longest, gap)] : [],
             };
         }
 
@@ -165,14 +168,33 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
             .StartedAtSeconds - pair.Before.Start.EndedAtSeconds;
     }
 
+    /// <param name="gap">The seconds without an execution, which include any wait before and after the outage.</param>
+    private string PauseText(double offline, double gap)
+    {
+        (string state, double seconds) = offline >= 0.8 * gap ? ("offline", offline) : ("executes nothing", gap);
+
+        // Compression shortens an outage, so its length would mislead.
+        return played.Clock is null ? $"{state} for {Notation.ForAge(seconds).Text(seconds)}" : state;
+    }
+
     /// <summary>Labels the starts from an earlier state, as after a restore, at which the line drops.</summary>
     private IEnumerable<Callout> Setbacks(double from, double until) => processes.Zip(processes.Skip(1))
         .Where(pair => pair.First.Last[1] - pair.Second.First[1] >= StartRecorder.Near)
-        .Select(pair => pair.Second.First).Where(start => start[0] >= from && start[0] <= until)
-        .Select(start => new Callout(start[0], start[1], [Invariant($"goes back to block {start[1]}")], Pen.Idle));
+        .Select(pair => pair.Second).Where(later => later.First[0] >= from && later.First[0] <= until)
+        .Select(later => new Callout(later.First[0], later.First[1], SetbackText(later), Pen.Idle));
+
+    private string[] SetbackText(Process process)
+    {
+        string setback = Invariant($"goes back to block {process.First[1]}");
+        return IsRestored(process) ? ["restores a backup,", setback] : [setback];
+    }
+
+    private bool IsRestored(Process process) => played.Run.Divergence!.Cases.Any(one => one.Node == node
+        && one.Kind is CaseKind.Restore && one.BeganAt.TotalSeconds == process.Start.StartedAtSeconds);
 
     /// <summary>One label for each image, on the part that begins furthest behind the chain.</summary>
-    private static IEnumerable<Callout> ImageLabels(TimeLine[] executed, TimeLine chain)
+    /// <param name="hasBothRules">Whether a new image also executes old blocks correctly.</param>
+    private static IEnumerable<Callout> ImageLabels(TimeLine[] executed, TimeLine chain, bool hasBothRules)
     {
         bool hasCaughtUp = false;
         foreach (IGrouping<string, TimeLine> image in executed.GroupBy(line => line.Name.Split(',')[0]))
@@ -181,7 +203,8 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
             bool catchesUp = Lag(line) >= StartRecorder.Near;
             double[] at = catchesUp ? CatchingUp(line) : Middle(line);
             string verb = hasCaughtUp ? "then switches to" : catchesUp ? "catches up on" : "runs";
-            yield return new Callout(at[0], at[1], [$"{verb} {image.Key}"], line.Pen);
+            string[] remark = hasBothRules && line.Pen == Pen.NewImage ? ["which has both rules"] : [];
+            yield return new Callout(at[0], at[1], [$"{verb} {image.Key}", .. remark], line.Pen);
             hasCaughtUp |= catchesUp;
         }
 

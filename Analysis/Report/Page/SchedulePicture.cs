@@ -64,11 +64,14 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
         rows = Array.FindAll(rows, row => row is not "");
         Callout? overshot = Overshot(line, set.Set, condition);
 
-        // A recovery that did not end, or whose start varies, has no place on the time axis.
-        if (time is not { Censoring: Bound.None } || set.RecoveryStart + time.Value is not { } at)
+        // A recovery whose start varies has no place on the time axis.
+        if (set.RecoveryStart + time?.Value is not { } at)
             return new DrawnSet(line with { Label = rows }, null, overshot);
+
+        // One that did not end is labelled at its bound, without a mark.
         at = Math.Clamp(at, there.From, there.Until);
-        return new DrawnSet(line, new Callout(at, line.ValueAt(at), rows, line.Pen, IsMarked: true), overshot);
+        Callout recovered = new(at, line.ValueAt(at), rows, line.Pen, IsMarked: time!.Censoring is Bound.None);
+        return new DrawnSet(line, recovered, overshot);
     }
 
     /// <summary>Points at the overshoot of a set that the Answer's reason names; null for other sets.</summary>

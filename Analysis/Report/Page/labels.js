@@ -116,14 +116,21 @@ const labeller = (x, y, corners, marks = []) => {
   const onLine = (rows, index, style) =>
     rows.length === 0 || lines[index].length === 0 ? [] : [atPoint(rows, clearestPoint(index), style)];
 
-  /** A text that has a place of its own. @type {(text: string, left: number, top: number) => SVGElement[]} */
-  const fixed = (text, left, top) => {
-    if (text === '' || left + widthOf(text, size) > x.to) return [];
-    labels.push({ left, top, right: left + widthOf(text, size), bottom: top + row + 2 });
-    return [shape('text', { x: left, y: top + row - 2, class: `fixed ${font}` }, text)];
+  /** A text at a given height: the leftmost place that covers least. @param {string} text @param {number} top */
+  const inRow = (text, top) => {
+    const width = widthOf(text, size), places = [];
+    for (let left = x.from + 4; text !== '' && left + width <= x.to; left += labelStep) {
+      const box = { left, top, right: left + width, bottom: top + row + 2 };
+      const around = { ...box, left: left - labelStep, right: box.right + labelStep };
+      places.push({ box, covered: [...drawn, ...marks].filter(at => covers(around, at)).length });
+    }
+    return places.sort((one, other) => one.covered - other.covered).slice(0, 1).map(({ box }) => {
+      labels.push(box);
+      return shape('text', { x: box.left, y: top + row - 2, class: `fixed halo ${font}` }, text);
+    });
   };
 
-  return { atPoint, onLine, fixed, clearestPoint };
+  return { atPoint, onLine, inRow };
 };
 
 /** A series' name in rows: its remark in brackets gets one of its own. @param {string} name */

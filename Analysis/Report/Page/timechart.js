@@ -16,21 +16,24 @@ const bandHeight = 17;
 /** @param {Pen} pen */
 const penClass = ({ look, colour }) => colour === null ? `pen-${look}` : colourClass(colour);
 
-/**
- * A chart's zone with its texts, and its bands.
- * @param {TimeChart} chart
- * @param {Scale} x
- * @param {Scale} y
- * @param {ReturnType<typeof labeller>} labels
- */
-const shadesOf = ({ zone, bands }, x, y, labels) => {
+/** The top and the bottom of a zone, in pixels. @type {(zone: ValueZone, y: Scale) => number[]} */
+const edgesOf = ({ low, high }, y) => [y.at(high ?? Infinity), y.at(low ?? -Infinity)];
+
+/** A chart's zone and its bands. @type {(chart: TimeChart, x: Scale, y: Scale) => SVGElement[]} */
+const shadesOf = ({ zone, bands }, x, y) => {
   const periods = bands.map(({ from, until }) => shape('rect',
     { x: x.at(from), y: y.to, width: x.at(until) - x.at(from), height: y.from - y.to, class: 'fault wash' }));
   if (!zone) return periods;
-  const [top, bottom] = [y.at(zone.high ?? Infinity), y.at(zone.low ?? -Infinity)];
-  return [...periods, shape('rect', { x: x.from, y: top, width: x.to - x.from, height: bottom - top, class: 'zone' }),
-    ...bottom - top > textLine ? labels.fixed(zone.inside, x.from + 4, top + 1) : [],
-    ...top - y.to > textLine ? labels.fixed(zone.above, x.from + 4, top - textLine - 1) : []];
+  const [top, bottom] = edgesOf(zone, y);
+  return [...periods, shape('rect', { x: x.from, y: top, width: x.to - x.from, height: bottom - top, class: 'zone' })];
+};
+
+/** @type {(chart: TimeChart, y: Scale, labels: ReturnType<typeof labeller>) => SVGElement[]} */
+const zoneTextsOf = ({ zone }, y, labels) => {
+  if (!zone) return [];
+  const [top, bottom] = edgesOf(zone, y);
+  return [...bottom - top > textLine ? labels.inRow(zone.inside, top + 1) : [],
+    ...top - y.to > textLine ? labels.inRow(zone.above, top - textLine - 1) : []];
 };
 
 /** @type {(chart: TimeChart, x: Scale, top: number) => SVGElement[]} */
@@ -69,19 +72,19 @@ const timePane = (chart, width, height, hasAxisLabel = true) => {
   const vertical = yAxis(y, x.from, x.to, chart.axis);
   if (!hasAxisLabel) vertical.querySelector('.axis-label')?.remove();
 
-  /** A set's marker stands on its line, so that it is told apart without colour. */
+  /** Each set has a pattern of dashes, so that it is told apart without colour. */
   const lineOf = (/** @type {TimeLine} */ { name, pen }, /** @type {number} */ i) =>
     shape('g', { class: penClass(pen), 'data-line': name },
-      shape('path', { class: 'curve', d: `M${corners[i].map(point => point.join(' ')).join('L')}` }),
-      ...pen.colour === null ? [] : [marker(pen.colour, ...labels.clearestPoint(i), false, 3)]);
+      shape('path', { class: `curve${linePatterns[(pen.colour ?? 0) % linePatterns.length]}`,
+        d: `M${corners[i].map(point => point.join(' ')).join('L')}` }));
   const marks = chart.callouts.filter(one => one.isMarked).map(({ at, value, pen }) =>
     shape('g', { class: `marked ${penClass(pen)}` }, marker(pen.colour ?? 2, ...pixel(at, value), false, 5.5)));
   const bands = chart.bands.filter((band, i) => chart.bands.findIndex(one => one.label === band.label) === i);
   const readings = chart.lines.filter(line => line.name).map(({ name, pen, points }) =>
     ({ name, style: penClass(pen), valueAt: interpolated(points) }));
   return shape('g', { class: 'pane' },
-    xAxis(x, y.to, foot, chart.timeAxis, width), vertical, ...shadesOf(chart, x, y, labels),
-    ...stripsOf(chart, x, bottom + 4), ...chart.lines.map(lineOf), ...marks,
+    xAxis(x, y.to, foot, chart.timeAxis, width), vertical, ...shadesOf(chart, x, y),
+    ...stripsOf(chart, x, bottom + 4), ...chart.lines.map(lineOf), ...zoneTextsOf(chart, y, labels), ...marks,
     ...chart.callouts.map(({ rows, at, value, pen }) => labels.atPoint(rows, pixel(at, value), penClass(pen))),
     ...chart.lines.flatMap((line, i) => labels.onLine(line.label, i, penClass(line.pen))),
     ...bands.map(band => labels.atPoint([band.label], [x.at((band.from + band.until) / 2), y.to + 4], 'of-band')),

@@ -80,12 +80,16 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
         canvas.Write(wrapped, place.Left, place.Top, Alignment.UpperLeft, color);
     }
 
-    /// <summary>Writes a text that has a place of its own, and keeps later labels off it.</summary>
-    public void WriteAt(string text, double left, double top, Color color)
+    /// <summary>Writes a text at a given height, in the leftmost place that covers least.</summary>
+    public void WriteInRow(string text, double top, Color color)
     {
         if (text is "") return;
-        labels.Add(new Place(left, top, PlotCanvas.WidthOf(text) + 2 * Clear, PlotCanvas.LineHeight));
-        canvas.Write([text], left, top, Alignment.UpperLeft, color);
+        double width = PlotCanvas.WidthOf(text) + 2 * Clear;
+        Place place = Enumerable.Range(0, Math.Max(1, (int)((x.To - x.From - width) / Step)))
+            .Select(column => new Place(x.From + column * Step, top, width, PlotCanvas.LineHeight))
+            .MinBy(one => drawn.Concat(taken).Count(one.Overlaps))!;
+        labels.Add(place);
+        canvas.Write([text], place.Left + Clear, top, Alignment.UpperLeft, color);
     }
 
     private static IEnumerable<(double X, double Y)> Sampled((double X, double Y)[] corners)

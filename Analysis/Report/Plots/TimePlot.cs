@@ -21,7 +21,7 @@ internal sealed record TimePlot(string Title, TimeChart Chart) : ChartPicture
         y.DrawUp(canvas, chart.Axis, x.From, x.To);
         double end = x.DrawAcross(canvas, chart.TimeAxis, y.To, y.From, x.To - x.From);
         PointLabels labels = new(canvas, x, y, chart.Callouts.Select(one => (x.At(one.At), y.At(one.Value))));
-        DrawShades(canvas, chart, x, y, labels);
+        DrawShades(canvas, chart, x, y);
         foreach (TimeLine line in chart.Lines)
         {
             (double X, double Y)[] corners = [.. line.Points.Select(point => (x.At(point[0]), y.At(point[1])))];
@@ -29,6 +29,7 @@ internal sealed record TimePlot(string Title, TimeChart Chart) : ChartPicture
             DrawLine(canvas, corners, line.Pen);
         }
 
+        if (chart.Zone is { } zone) LabelZone(zone, y, labels);
         foreach (Callout callout in chart.Callouts)
         {
             (double across, double up) = (x.At(callout.At), y.At(callout.Value));
@@ -48,15 +49,20 @@ internal sealed record TimePlot(string Title, TimeChart Chart) : ChartPicture
         return DrawPane(canvas, Chart, (Edge, top, Across, 620)) + 8;
     }
 
-    private static void DrawShades(PlotCanvas canvas, TimeChart chart, Scale x, Scale y, PointLabels labels)
+    private static void DrawShades(PlotCanvas canvas, TimeChart chart, Scale x, Scale y)
     {
         foreach (TimeBand band in chart.Bands)
             canvas.Box(x.At(band.From), x.At(band.Until), y.To, y.From, NodeGlyphs.Warn.WithAlpha(0.18));
         if (chart.Zone is not { } zone) return;
         (double bottom, double top) = y.Between(zone.Low, zone.High);
         canvas.Box(x.From, x.To, top, bottom, ZoneFill);
-        if (bottom - top > Line) labels.WriteAt(zone.Inside, x.From + 8, top + 2, NodeGlyphs.Ink);
-        if (top - y.To > Line) labels.WriteAt(zone.Above, x.From + 8, top - Line - 2, NodeGlyphs.Ink);
+    }
+
+    private static void LabelZone(ValueZone zone, Scale y, PointLabels labels)
+    {
+        (double bottom, double top) = y.Between(zone.Low, zone.High);
+        if (bottom - top > Line) labels.WriteInRow(zone.Inside, top + 2, NodeGlyphs.Ink);
+        if (top - y.To > Line) labels.WriteInRow(zone.Above, top - Line - 2, NodeGlyphs.Ink);
     }
 
     private static void DrawLine(PlotCanvas canvas, (double X, double Y)[] corners, Pen pen)

@@ -136,7 +136,7 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
     {
         if (Unaffected() is { } others) yield return others;
         if (Omitted is not [])
-            yield return $"Results counts {Joined(Omitted.Select(row => $"[{row.Finding.Code}]"), "and")}.";
+            yield return $"Already under Results: {string.Join(", ", Omitted.Select(row => $"[{row.Finding.Code}]"))}.";
         if (!AreStored) yield return $"The signs of some problems are {SymptomText.NotStored} in these runs.";
         if (Rows.Any(row => row.Counts.Values.Any(count => count.IsLowerBound)))
             yield return "≥ Lower bound: the kinds of this problem may be in different runs.";

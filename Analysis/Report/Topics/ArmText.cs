@@ -83,7 +83,8 @@ internal sealed class ArmText(ScenarioResult result)
         return claims with
         {
             Praised = [.. claims.Praised, .. today.Take(1).Select(_ => result.BestInFlowGo!.Ranking[0].Set)],
-            Details = [.. today, HasNoPair ? RejoinText.Remedy : null],
+            Alternatives = [.. today],
+            Details = [HasNoPair ? RejoinText.Remedy : null],
             Explanations = [IsOfToday ? downtime.BestChange() : null],
             Provisos = [("seeds", IsDecided || HasNoPair ? null : Advice(readout))],
         };

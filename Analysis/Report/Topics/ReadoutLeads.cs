@@ -16,8 +16,9 @@ internal static class ReadoutLeads
     public static bool IsAboutDivergence(ScenarioResult result)
     {
         if (result is not { Divergence: not null, Subject: AnswerSubject.Risk or AnswerSubject.Metrics }) return false;
-        return CountsRuns(result) || result.Decides.Take(1).Any(metric =>
-            IsOfDivergence(metric) || metric is "halted" or "incorrect-seal" or "halt-or-incorrect-seal");
+        return CountsRuns(result) || result.Decides.Take(1).Any(metric => IsOfDivergence(metric)
+            || metric.Split('-').Contains("diverged")
+            || metric is "halted" or "incorrect-seal" or "halt-or-incorrect-seal");
     }
 
     /// <summary>Whether the answer begins with how the leaders stand against the baseline, as none wins alone.

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
@@ -22,7 +23,7 @@ internal static class ReasonText
         (string first, string later) = (names.Set(reason.First.Set), names.Set(reason.Later.Set));
         string where = MetricFormatter.Under(reason.Condition, result);
         return $"Why {first} recovers first{where}: after catching up, it overshoots the schedule by "
-            + Prose.Say($"{Overshoot(reason.First)}, and {later} by {Overshoot(reason.Later)}.");
+            + Prose.Say($"{Overshoot(reason.First)}, vs {Overshoot(reason.Later)} with {later}.");
     }
 
     private static Prose? WhyNodesDiverged(ScenarioResult result)
@@ -47,7 +48,8 @@ internal static class ReasonText
     {
         (int cases, int total) = (sets.Sum(one => one.Cases.Count), sets.Sum(one => one.Total));
         string share = cases == total ? "" : Invariant($" ({cases} of {total} divergences)");
-        return Wording(sets[0].Cause, sets[0].Role) + share;
+        bool areRestores = sets.SelectMany(one => one.Cases).All(one => one.Case.Kind is CaseKind.Restore);
+        return (areRestores ? "after a restore from a backup, " : "") + Wording(sets[0].Cause, sets[0].Role) + share;
     }
 
     private static string Wording(DivergenceReason cause, Role role)

@@ -43,7 +43,7 @@ internal static class SymptomClaims
     public static Claims Of(ScenarioResult result) => new(Topic.Symptoms)
     {
         MayLead = false,
-        Details = [Alternative(result)],
+        Alternatives = [Alternative(result)],
         Provisos = [("pause", Planned(result)), ("time", Understated(result))],
     };
 

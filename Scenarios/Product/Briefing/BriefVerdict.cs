@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Report.Page;
 using FlowSim.Scenarios.Planning;
 
@@ -30,7 +31,10 @@ internal sealed class BriefVerdict(BriefOrder order, IReadOnlyList<Outcome> outc
                 : $"Warning: this plan halted in {HaltRisk.Runs(Planned.Halts)}{advice}. ";
             if (order.Playbook is NodeByNode && Planned.Stopped > 0)
                 halts += $"Warning: without a bug, the rollout was stopped in {Words.Count(Planned.Stopped, "run")}. ";
-            string others = SymptomSentences.Under("Warning: with this plan", Planned.OtherSymptoms);
+
+            // A spork stops finalization on purpose, and the answer says for how long.
+            string others = SymptomSentences.Under("Warning: with this plan", Planned.OtherSymptoms
+                .Where(one => order.Playbook is not BySpork || one.Kind is not SymptomKind.FinalizationStall));
             return others.Length == 0 ? halts : $"{halts}{others} ";
         }
     }

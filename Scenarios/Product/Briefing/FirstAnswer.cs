@@ -27,9 +27,18 @@ public sealed class FirstAnswer(Outcome planned, bool isStop, string? certain)
     /// <summary>The runs whose stall is long enough to be a symptom.</summary>
     private int Outages => pauses.Count(seconds => seconds >= Analysis.Comparison.RunStall.Minute);
 
+    /// <summary>The answer for a planned stop from which the network returned; null if no run measured it.</summary>
+    internal static string? Downtime(IReadOnlyList<double> pauses)
+    {
+        if (Median.Of([.. pauses], "s") is not { } median) return null;
+        (string usual, string longest) = (Words.Time(median.Value), Words.Time(pauses.Max()));
+        string spread = usual == longest ? ""
+            : $" (median), and for {longest} in the slowest of {Words.Count(pauses.Count, "run")}";
+        return $"Yes, as planned: no new blocks for about {usual}{spread}.";
+    }
+
     private string Stop() => planned.Stuck > 0 ? Unplanned
-        : pauses.Length > 0 ? $"Yes, as planned: no new blocks for about {Words.Time(Median.Of(pauses, "s")!.Value)}."
-        : "Yes, as planned.";
+        : Downtime(pauses) ?? "Yes, as planned.";
 
     private string Gist() =>
         isStop ? Stop()

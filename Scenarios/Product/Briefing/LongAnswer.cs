@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Briefing;
@@ -22,9 +21,7 @@ public sealed class LongAnswer(BriefOrder order, Outcome planned, Preparations c
     private string Stop()
     {
         if (planned.Stuck > 0) return $"{FirstAnswer.Unplanned} It did not in {HaltRisk.Runs(planned.Halts)}.";
-        return Median.Of([.. planned.Pauses], "s") is { } pause
-            ? $"Yes, as planned: no new blocks for about {Words.Time(pause.Value)}."
-            : $"Yes, as planned: no new blocks for more than {window}.";
+        return FirstAnswer.Downtime(planned.Pauses) ?? $"Yes, as planned: no new blocks for more than {window}.";
     }
 
     private string Stuck() => planned.Stuck == 0 ? "" : "Possibly, and without recovering: that happened in "

@@ -18,7 +18,7 @@ public sealed class WorstRunTests
 
         Assert.That(ChangeChart.Of(answer.Result)!.Conditions[0].Facets[0].Curves.Select(curve => curve.Series.Colour),
             Is.Unique.And.Exactly(2).Items);
-        Assert.That(answer.Parts.Problems!.Notes, Has.Member("Results counts [divergence]."));
+        Assert.That(answer.Parts.Problems!.Notes, Has.Member("Already under Results: [divergence]."));
     }
 
     [Test]

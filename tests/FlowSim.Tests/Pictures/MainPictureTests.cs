@@ -33,7 +33,7 @@ public sealed class MainPictureTests
         Tiny tiny = Named(Gains);
         JsonElement chart = PictureOf(tiny).All("conditions")[0];
         JsonElement[] labels = Callouts(chart, isMarked: false);
-        Match told = Regex.Match(tiny.Result().Text("answer")!, @"by ([\d.]+ s), and defaults by ([\d.]+ s)");
+        Match told = Regex.Match(tiny.Result().Text("answer")!, @"by ([\d.]+ s), vs ([\d.]+ s) with defaults");
 
         Assert.That(labels.Select(label => string.Join(' ', label.Texts("rows"))),
             Is.EqualTo([$"defaults overshoots by {told.Groups[2]}", $"low-gain overshoots by {told.Groups[1]}"]));
@@ -154,24 +154,25 @@ public sealed class MainPictureTests
     [Test]
     public void A_restore_is_labelled_where_the_heights_drop()
     {
-        using Tiny tiny = Run(RestoreStudy.Head + RestoreStudy.Scenario("tiny", "4m", "[1]"));
+        using Tiny tiny = Run(RestoreStudy.Head + RestoreStudy.Scenario("tiny", "4m", "1..2"));
         JsonElement pane = PictureOf(tiny).All("panes")[^1];
         JsonElement label = Callouts(pane, isMarked: false)
-            .Single(one => one.Texts("rows")[0].StartsWith("goes back", StringComparison.Ordinal));
+            .Single(one => one.Texts("rows")[0].StartsWith("restores", StringComparison.Ordinal));
         (string set, string seed, string node) = Subject(pane);
         (RunSpec spec, List<TraceEvent> trace) = Trace(tiny, set, ulong.Parse(seed, CultureInfo.InvariantCulture));
         ulong[] heights = [.. trace.Where(one => spec.Nodes[one.Node.Index].Name == node).Select(one => one.Notice)
             .OfType<Notice.Executed>().Select(one => one.Result.Height.Value)];
         ulong restored = heights.Zip(heights.Skip(1)).First(pair => pair.Second + 10 < pair.First).Second;
 
-        Assert.That(label.Texts("rows"), Is.EqualTo([Invariant($"goes back to block {restored}")]));
+        Assert.That(label.Texts("rows"), Is.EqualTo(["restores a backup,", Invariant($"goes back to block {restored}")]));
+        Assert.That(tiny.Result().Text("answer"), Does.Contain("Why nodes diverged: after a restore from a backup, "));
     }
 
     [Test]
     public void A_metric_that_is_always_zero_yields_the_picture_to_the_next()
     {
         using Tiny tiny = Run(Delayed("{ name: defaults }")
-            .Replace("epoch: { behind-schedule: 20s }", "expect: { symptoms: { at-most: 0 } }")
+            .Replace("epoch: { behind-schedule: 20s }", "expect: [ { metric: symptoms, max: 0 } ]")
             .Replace("decides: [recovery-time]", "").Replace("duration: 5m", "duration: 2m"));
 
         Assert.That(PictureOf(tiny).All("facets").Select(facet => facet.Text("axis")), Is.All.Contain("finality"));

@@ -13,7 +13,7 @@ public sealed class ReasonTests
     {
         Tiny tiny = Named(Gains);
         GroupCollection said = Regex.Match(Reason(tiny) ?? "",
-            @"^Why low-gain recovers first: .* by ([\d.]+) s, and defaults by ([\d.]+) s\.$").Groups;
+            @"^Why low-gain recovers first: .* by ([\d.]+) s, vs ([\d.]+) s with defaults\.$").Groups;
 
         Assert.That(said[0].Success, Is.True, Reason(tiny));
         foreach ((string set, string printed) in new[] { ("low-gain", said[1].Value), ("defaults", said[2].Value) })

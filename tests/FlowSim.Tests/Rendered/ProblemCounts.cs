@@ -24,7 +24,7 @@ internal sealed class ProblemCounts(RenderedStudy study)
     private readonly StudyData data = study.Data;
     private readonly KeyTable table = Upright(study.Parts.Problems!);
 
-    private string[] LeftToResults => [.. table.Notes.Where(note => note.Says("^Results counts"))
+    private string[] LeftToResults => [.. table.Notes.Where(note => note.Says("^Already under Results:"))
         .SelectMany(note => Pattern(@"(?<=\[)[a-z-]+").Matches(note), (_, code) => code.Value)];
 
     public static bool IsSwapped(KeyTable table) => table.Columns.Any(column => CodeIn(column.Heading) is not "");

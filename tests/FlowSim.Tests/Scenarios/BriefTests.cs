@@ -194,6 +194,8 @@ public sealed class BriefTests
     [TestCase("0 -2", false, "Finalization stays live, but sealing may halt. In 1 of 2 runs sealing halted and had not "
         + "resumed by the end. Finalization never stalled in 2 runs; rare halts may have been missed.")]
     [TestCase("2390 2390", true, "Yes, as planned: no new blocks for about 40 min.")]
+    [TestCase("1190 1190 2390", true, "Yes, as planned: no new blocks for about 20 min (median), and for 40 min in the "
+        + "slowest of 3 runs.")]
     [TestCase("2390 -1", true, "Yes, and it may not recover from the planned stop. In 1 of 2 runs finalization halted "
         + "and had not resumed by the end.")]
     public void Every_standstill_counts_in_the_first_answer(string runs, bool isStop, string answer)
