@@ -124,9 +124,10 @@ const labeller = (x, y, corners, marks = []) => {
       const around = { ...box, left: left - labelStep, right: box.right + labelStep };
       places.push({ box, covered: [...drawn, ...marks].filter(at => covers(around, at)).length });
     }
-    return places.sort((one, other) => one.covered - other.covered).slice(0, 1).map(({ box }) => {
+    return places.sort((one, other) => one.covered - other.covered).slice(0, 1).map(({ box, covered }) => {
       labels.push(box);
-      return shape('text', { x: box.left, y: top + row - 2, class: `fixed halo ${font}` }, text);
+      const style = `fixed ${font} ${covered > 0 ? 'halo' : ''}`;
+      return shape('text', { x: box.left, y: top + row - 2, class: style }, text);
     });
   };
 

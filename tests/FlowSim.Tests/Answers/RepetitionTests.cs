@@ -122,6 +122,20 @@ public sealed class RepetitionTests
         }
     }
 
+    [Test]
+    public void The_closing_decision_keeps_an_alternative_to_the_leader_but_no_other_detail()
+    {
+        Claims claims = new(Topic.Study)
+        {
+            Conclusion = "a is best.",
+            Alternatives = ["b is the next choice."],
+            Details = ["a was run twice."],
+        };
+
+        Assert.That(Composer.PartsOf(new Statement("") { Claims = claims.All }).Decision,
+            Is.EqualTo(["a is best.", "b is the next choice."]));
+    }
+
     [TestCase("1\n2\n", false)]
     [TestCase("1\n2\n3\n", true)]
     [TestCase("1\nthis line takes two rows\n", true)]

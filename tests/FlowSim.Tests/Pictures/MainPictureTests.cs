@@ -158,14 +158,29 @@ public sealed class MainPictureTests
         JsonElement pane = PictureOf(tiny).All("panes")[^1];
         JsonElement label = Callouts(pane, isMarked: false)
             .Single(one => one.Texts("rows")[0].StartsWith("restores", StringComparison.Ordinal));
-        (string set, string seed, string node) = Subject(pane);
+        (_, string seed, string node) = Subject(pane);
+        string set = Rows(tiny, "all-runs.csv")[0]["set"];
         (RunSpec spec, List<TraceEvent> trace) = Trace(tiny, set, ulong.Parse(seed, CultureInfo.InvariantCulture));
-        ulong[] heights = [.. trace.Where(one => spec.Nodes[one.Node.Index].Name == node).Select(one => one.Notice)
+        ulong[] heights = [.. trace.Where(one => spec.Nodes[one.Node.Index].Name == node)
+            .Where(one => one.At.TotalSeconds >= pane.GetProperty("from").GetDouble()).Select(one => one.Notice)
             .OfType<Notice.Executed>().Select(one => one.Result.Height.Value)];
         ulong restored = heights.Zip(heights.Skip(1)).First(pair => pair.Second + 10 < pair.First).Second;
 
         Assert.That(label.Texts("rows"), Is.EqualTo(["restores a backup,", Invariant($"goes back to block {restored}")]));
         Assert.That(tiny.Result().Text("answer"), Does.Contain("Why nodes diverged: after a restore from a backup, "));
+    }
+
+    [Test]
+    public void A_halted_run_is_not_shown_as_one_that_spared_the_node()
+    {
+        using Tiny tiny = Run(File.ReadAllText(Named(Rejoining).Scenario).Replace("- name: careful", """
+            - name: careful
+                    faults: [ { crash: { role: consensus, count: 2 }, during: 20s.. } ]
+            """));
+
+        Assert.That(Rows(tiny, "all-runs.csv").Where(row => row["set"] is "careful").Select(row => row["halted"]),
+            Is.All.EqualTo("1"));
+        Assert.That(PictureOf(tiny).All("panes").Select(pane => Subject(pane).Set), Is.EqualTo(["mistake"]));
     }
 
     [Test]

@@ -54,7 +54,7 @@ public sealed class ReasonTests
     public void A_baseline_that_recovers_first_gets_the_reason()
     {
         using Tiny tiny = Run(Delayed("{ name: low-gain, constants: { KI: 0.06 } }, { name: high-gain }"));
-        Assert.That(Reason(tiny), Does.StartWith("Why low-gain recovers first").And.Contain("and high-gain by"));
+        Assert.That(Reason(tiny), Does.StartWith("Why low-gain recovers first").And.EndWith(" s with high-gain."));
     }
 
     [Test]

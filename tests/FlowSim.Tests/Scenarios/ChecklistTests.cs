@@ -77,6 +77,17 @@ public sealed class ChecklistTests
         Assert.That((SimTime.Zero + rehearsal.Length - lastStart).TotalSeconds, Is.GreaterThan(290));
     }
 
+    [Test, Long]
+    public void A_spork_does_not_warn_of_its_planned_stop()
+    {
+        using RunbookFleet fleet = new("spork", 5, [4, 1, 2, 3, 1]);
+        Outcome planned = fleet.Run(fleet.Scenario()).Outcome;
+
+        Assert.That(planned.Pauses.Single(), Is.GreaterThan(60));
+        Assert.That(new BriefVerdict(fleet.Order, [planned]).Text,
+            Does.Contain("no new blocks for about").And.Not.Contain("finalization stalled"));
+    }
+
     /// <summary>The old chain is HEALTHY too.</summary>
     [Test]
     public void The_script_does_not_confirm_the_spork_of_a_repair()
