@@ -27,7 +27,7 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
         string condition = there.In(result);
         OverlaidSet[] sets = Drawn(there);
         DrawnSet[] drawn = [.. sets.Select(set => Draw(set, there, condition)).Where(one => one.Line.Points is not [])];
-        Callout?[] callouts = [.. drawn.Select(one => one.Overshot), .. drawn.Select(one => one.Recovered)];
+        Callout?[] callouts = [.. drawn.Select(one => one.Recovered), .. drawn.Select(one => one.Overshot)];
         return new TimeChart(result.Conditions.Count > 1 ? there.Name : "", "schedule error (s), late is positive",
             there.From, there.Until, [.. drawn.Select(one => one.Line)])
         {
