@@ -15,20 +15,28 @@ kinds.curves = (panel, scenario) => {
   /** @type {Key['symbol']} */
   const symptomRing = (cx, cy) => shape('circle', { cx, cy, r: 8, class: 'wrong' });
 
+  /** A reader can infer a number between two others, but not a name. So crowded names alternate between two rows. */
+  const labelRowsIn = (/** @type {number} */ width) => panel.stops.some(({ label, isNumber }) =>
+    !isNumber && widthOf(label, 13) + 6 > width / panel.stops.length) ? 2 : 1;
+
   /**
    * The labels of the first level, the last, and those between them that have room.
    * @param {(place: number) => number} xOf
+   * @param {{ from: number, to: number }} box
    * @param {number} y
    */
-  const levelLabels = (xOf, y) => {
-    const all = panel.stops.map(({ label, place }) => ({ label, x: xOf(place), half: widthOf(label, 13) / 2 + 3 }));
+  const levelLabels = (xOf, { from, to }, y) => {
+    const rows = labelRowsIn(to - from), free = [-Infinity, -Infinity];
+    const all = panel.stops.map(({ label, place }, i) => {
+      const half = widthOf(label, 13) / 2 + 3;
+      return { label, half, row: i % rows, x: Math.max(from - gap / 2 + half, Math.min(to + 3 - half, xOf(place))) };
+    });
     const last = all[all.length - 1];
-    let free = -Infinity;
-    return all.flatMap(({ label, x, half }, i) => {
+    return all.flatMap(({ label, x, half, row }, i) => {
       const isEnd = i === 0 || i === all.length - 1;
-      if (!isEnd && (x - half < free || x + half > last.x - last.half)) return [];
-      free = x + half;
-      return [shape('text', { x, y, 'text-anchor': 'middle' }, label)];
+      if (!isEnd && (x - half < free[row] || (row === last.row && x + half > last.x - last.half))) return [];
+      free[row] = x + half;
+      return [shape('text', { x, y: y + row * textLine, 'text-anchor': 'middle' }, label)];
     });
   };
 
@@ -46,7 +54,8 @@ kinds.curves = (panel, scenario) => {
    * @param {Facet} facet
    * @param {{ from: number, to: number, top: number, bottom: number }} box
    */
-  const drawFacet = (facet, { from, to, top, bottom }) => {
+  const drawFacet = (facet, { from, to, top, bottom: foot }) => {
+    const bottom = foot - textLine * (labelRowsIn(to - from) - 1);
     const y = scaleOf([0, ...values.some(one => one !== 0) ? values : [1]], bottom - 7, top + titleHeight + 7, 0);
     const step = (to - from) / panel.stops.length, aside = Math.min(12, step * 0.7 / panel.series.length);
     /** @param {number} place */
@@ -54,8 +63,8 @@ kinds.curves = (panel, scenario) => {
     const axis = yAxis(y, from, to, facet.axis), middle = (from + to) / 2;
     if (from > left) for (const text of axis.querySelectorAll('text')) text.remove();
     const title = panel.spacing ? `${panel.factor} (${panel.spacing})` : panel.factor;
-    axis.append(...levelLabels(xOf, bottom + 14),
-      fitted({ x: middle, y: bottom + 30, 'text-anchor': 'middle', class: 'axis-label' }, title, to - from, 13));
+    axis.append(...levelLabels(xOf, { from, to }, bottom + 14),
+      fitted({ x: middle, y: foot + 30, 'text-anchor': 'middle', class: 'axis-label' }, title, to - from, 13));
     const points = panel.stops.flatMap(({ label, place, isNumber }) =>
       facet.rows.filter(row => row.label === label).flatMap(row => row.marks).map(mark =>
         ({ mark, x: xOf(place) + (isNumber ? 0 : (mark.series - (panel.series.length - 1) / 2) * aside) })));
