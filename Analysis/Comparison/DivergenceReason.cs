@@ -12,6 +12,9 @@ internal enum DivergenceReason : byte
     /// <summary>Its image was older than the rules of the block.</summary>
     OldImageNewRules,
 
+    /// <summary>Its image was older than all whose rules applied in the run.</summary>
+    OutdatedImage,
+
     /// <summary>No height was agreed, and the network sealed the result of another image.</summary>
     ImagesDisagree,
 
@@ -37,28 +40,35 @@ internal static class DivergenceReasons
         if (upgrade is null || ProcessAt(run, one.Node, divergence.At) is not { } process) return null;
         if (process.Class is RejoinClass.ClonedDiverged) return DivergenceReason.CopiedState;
 
-        int own = IndexOf(upgrade, process.Image);
-        bool hasBug = upgrade.Images[own].Bugs.Any(bug => bug.Conditions is null);
+        bool hasBug = Named(upgrade, process.Image).Bugs.Any(bug => bug.Conditions is null);
         if (!ChangesResults(upgrade)) return hasBug ? DivergenceReason.Bug : null;
 
         // If a node has a bug and may have had the wrong rules, either can have changed its result.
         if (upgrade.HasNetworkReference) return process.IsExposed && !hasBug ? DivergenceReason.ImagesDisagree : null;
 
-        int due = ImageDueAt(divergence.Height, run, upgrade);
-        if (own == due) return hasBug ? DivergenceReason.Bug : null;
-        if (hasBug || !process.IsExposed) return null;
-        return own > due ? DivergenceReason.NewImageOldRules : DivergenceReason.OldImageNewRules;
+        IReadOnlyList<RuleChange> changes = run.Upgrade!.Changes;
+        string[] inForce = [upgrade.Images[0].Name,
+            .. changes.Where(change => change.Height <= divergence.Height).Select(change => change.Image)];
+
+        // Under a protocol version, a newer image also has the rules that are due.
+        if (process.Image == inForce[^1] || !process.IsExposed) return hasBug ? DivergenceReason.Bug : null;
+        if (hasBug) return null;
+        if (inForce.Contains(process.Image)) return DivergenceReason.OldImageNewRules;
+        if (changes.Any(change => change.Image == process.Image)) return DivergenceReason.NewImageOldRules;
+        return ByVersion(Named(upgrade, process.Image), Named(upgrade, inForce[^1]));
     }
+
+    /// <summary>The cause for an image whose rules were never due; null if the versions do not order it.</summary>
+    private static DivergenceReason? ByVersion(Image own, Image due) =>
+        (due.Version is null ? null : own.Version?.CompareTo(due.Version)) switch
+        {
+            < 0 => DivergenceReason.OutdatedImage,
+            > 0 => DivergenceReason.NewImageOldRules,
+            _ => null,
+        };
 
     private static ProcessStart? ProcessAt(Measurement run, string node, SimTime at) =>
         run.Starts.LastOrDefault(start => start.Node == node && start.StartedAtSeconds <= at.TotalSeconds);
 
-    /// <summary>The index of the image whose rules apply at a height.</summary>
-    private static int ImageDueAt(ulong height, Measurement run, UpgradeSpec upgrade) =>
-        run.Upgrade!.Changes.LastOrDefault(change => change.Height <= height) is { } last
-            ? IndexOf(upgrade, last.Image)
-            : 0;
-
-    private static int IndexOf(UpgradeSpec upgrade, string image) =>
-        upgrade.Images.TakeWhile(one => one.Name != image).Count();
+    private static Image Named(UpgradeSpec upgrade, string image) => upgrade.Images.First(one => one.Name == image);
 }

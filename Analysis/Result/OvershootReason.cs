@@ -4,7 +4,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>The finding that a set recovers first because it overshoots the schedule less than another.</summary>
+/// <summary>The finding that a set recovers sooner than another because it overshoots the schedule less.</summary>
 /// <param name="First">The eligible set with the shortest recovery.</param>
 /// <param name="Later">The baseline, or the slowest set if the baseline is first.</param>
 internal sealed record OvershootReason(string Condition, SetRecovery First, SetRecovery Later)
@@ -33,27 +33,29 @@ internal sealed record OvershootReason(string Condition, SetRecovery First, SetR
         SetRecovery? later = first.Set == result.Sets[0] ? sets.MaxBy(one => one.Time.Value)
             : Array.Find(sets, one => one.Set == result.Sets[0]);
         if (later is null || !IsSooner(result, first.Set, later.Set, condition)) return null;
-        if (sets.Any(other => Contradicts(other, first))) return null;
+        if (sets.Any(one => sets.Any(other => Contradicts(other, one)))) return null;
 
         bool[] seeds = [.. first.Runs.Join(later.Runs, run => run.Key.Seed, run => run.Key.Seed, Explains)];
         bool holds = seeds.Length > 0 && seeds.Count(isSo => isSo) >= FewestSeeds * seeds.Length;
         return holds ? new OvershootReason(condition, first, later) : null;
     }
 
-    /// <summary>Whether the median difference exceeds the equivalence margin, so that there is an order to explain.
+    /// <summary>Whether there is an order to explain: a significant difference, whose median exceeds the margin.
     /// </summary>
     private static bool IsSooner(ScenarioResult result, string set, string other, string condition)
     {
         Contrast? contrast = result.Find(Recovery.Time.Name, set, condition)?.VersusBaseline
             ?? result.Find(Recovery.Time.Name, other, condition)?.VersusBaseline?.Reversed;
-        return set != other && contrast is { Difference.Value: < 0, Size: > 1 };
+        return set != other && contrast is { Difference.Value: < 0, Size: > 1 }
+            && (contrast.IsGain || contrast.IsAhead || contrast.IsLikely);
     }
 
-    /// <summary>Whether a set catches up in time and overshoots clearly less, but still recovers later.</summary>
-    private static bool Contradicts(SetRecovery other, SetRecovery first) =>
-        other.CatchUpSeconds < first.Time.Value && other.Time.Value > first.Time.Value
-        && first.Overshoot.Value > Recovery.BandSeconds
-        && other.Overshoot.Value <= MostOvershoot * first.Overshoot.Value;
+    /// <summary>Whether a set catches up in time and overshoots clearly less than a rival, but recovers later.
+    /// </summary>
+    private static bool Contradicts(SetRecovery set, SetRecovery rival) =>
+        set.CatchUpSeconds < rival.Time.Value && set.Time.Value > rival.Time.Value
+        && rival.Overshoot.Value > Recovery.BandSeconds
+        && set.Overshoot.Value <= MostOvershoot * rival.Overshoot.Value;
 
     /// <summary>Whether one seed's later run overshot clearly more, and lost most of its time after it had caught up.
     /// </summary>

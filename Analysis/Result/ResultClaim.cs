@@ -38,7 +38,7 @@ internal enum Topic : byte
 
     Divergence,
 
-    /// <summary>Why a set recovers first, or why nodes diverged.</summary>
+    /// <summary>Why a set recovers sooner, or why nodes diverged.</summary>
     Reason,
 
     /// <summary>What exposes execution nodes to a divergence, and the risk if they are.</summary>

@@ -105,8 +105,13 @@ internal sealed class SetDescriptions(ScenarioResult result)
         string[] changed = [.. own.Keys.Where(key => own[key] != baseline.GetValueOrDefault(key))];
         return string.Join(", ", (changed is [] ? own.Keys : changed).Select(key => $"{NameOf(key)} {own[key]}"));
 
-        // A key's last part names it, unless another key ends alike.
-        string NameOf(string key) => own.Keys.Count(other => End(other) == End(key)) > 1 ? key : End(key);
+        // A key's last part names it, unless another key ends alike. An upgrade study has many such parts.
+        string NameOf(string key)
+        {
+            const string Study = "upgrade-study.";
+            if (key.StartsWith(Study, StringComparison.Ordinal)) return key[Study.Length..];
+            return own.Keys.Count(other => End(other) == End(key)) > 1 ? key : End(key);
+        }
 
         static string End(string key) => key[(key.LastIndexOf('.') + 1)..];
     }

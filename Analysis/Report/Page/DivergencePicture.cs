@@ -59,8 +59,9 @@ internal sealed record SeedRow(string Label, string Scenario, string Set, string
         return new SeedRow(label, arm.Scenario, arm.Set, Counts(arm, mayHide),
             [.. seeds.Select(seed => Array.Find(runs, run => run.Seed == seed))], PartsOf(runs));
 
-        RunOutcome OutcomeOf(CountedRun run) =>
-            new(run.HasDiverged, run.IsHalted, run.HasIncorrectSeal, IsUnknown: mayHide && run.Divergence.Censored > 0);
+        RunOutcome OutcomeOf(CountedRun run) => new(run.HasDiverged, run.IsHalted, run.HasIncorrectSeal,
+            IsUnknown: mayHide && run.Divergence.Censored > 0 && !HasDivergedOutside(run))
+        { HasDivergedOutside = HasDivergedOutside(run) };
     }
 
     /// <summary>A mechanism's worst run in each ordering.</summary>
@@ -74,6 +75,9 @@ internal sealed record SeedRow(string Label, string Scenario, string Set, string
         string label = mechanism.Name + (mechanism.InFlowGo is FlowGoSupport.No ? ArmLabels.NotInFlowGo : "");
         return new SeedRow(label, scenario, mechanism.Name, counts, squares, PartsOf(squares.OfType<SeedSquare>()));
     }
+
+    private static bool HasDivergedOutside(CountedRun run) =>
+        !run.HasDiverged && run.Cases.Any(one => one.Case.Divergence is not null);
 
     private static SeedSquare SquareOf(OrderingResult one)
     {
@@ -90,6 +94,8 @@ internal sealed record SeedRow(string Label, string Scenario, string Set, string
     {
         List<string> counts =
             [Invariant($"{(isLowerBound ? "≥" : "")}{arm.RunsWithDivergence.Events} of {arm.Runs} diverged")];
+        if (arm.Counted.Count(HasDivergedOutside) is > 0 and var outside)
+            counts.Add(Invariant($"{outside} more outside the window"));
         if (arm.RunsHalted.Events > 0) counts.Add(Invariant($"{arm.RunsHalted.Events} halted"));
         if (arm.RunsWithWrongSeal.Events > 0)
             counts.Add(Invariant($"{arm.RunsWithWrongSeal.Events} sealed incorrectly"));
@@ -106,11 +112,14 @@ internal sealed record OutcomeCount(RunOutcome Outcome, int Runs);
 /// <param name="IsUnknown">Whether no node diverged, but a halt or the window's end came first.</param>
 internal sealed record RunOutcome(bool HasDiverged, bool IsHalted, bool HasIncorrectSeal, bool IsUnknown)
 {
+    /// <summary>Whether nodes diverged only where the rates do not count them.</summary>
+    public bool HasDivergedOutside { get; init; }
+
     public string Text
     {
         get
         {
-            List<string> facts = [HasDiverged ? "diverged" : IsUnknown ? "divergence unknown" : "no divergence"];
+            List<string> facts = [DivergenceText];
             if (IsHalted) facts.Add("halted");
             if (HasIncorrectSeal) facts.Add("incorrect seal");
             return field ?? string.Join(", ", facts);
@@ -120,5 +129,14 @@ internal sealed record RunOutcome(bool HasDiverged, bool IsHalted, bool HasIncor
     }
 
     /// <summary>Sorts the harmless outcome first.</summary>
-    internal (bool, bool, bool, bool) Rank => (HasDiverged, HasIncorrectSeal, IsHalted, IsUnknown);
+    internal (bool, bool, bool, bool, bool) Rank =>
+        (HasDiverged, HasIncorrectSeal, IsHalted, HasDivergedOutside, IsUnknown);
+
+    private string DivergenceText => this switch
+    {
+        { HasDiverged: true } => "diverged",
+        { HasDivergedOutside: true } => "diverged outside the window",
+        { IsUnknown: true } => "divergence unknown",
+        _ => "no divergence",
+    };
 }

@@ -53,13 +53,18 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
         Process[] processes = [.. course.Executions.Where(one => played.Nodes[one.Node].Name == node)
             .Zip(played.Run.Starts.Where(start => start.Node == node))
             .Where(one => one.First.Points.Count > 0)
-            .Select(one => new Process(one.Second, LineOf(one.First, one.Second)))];
+            .Select(one => new Process(one.Second, LineOf(one.First, one.Second, played.Run)))];
         return processes is [] ? null : new NodeHeights(played, node, processes);
     }
 
-    private static TimeLine LineOf(ExecutedHeights heights, ProcessStart start) =>
-        new($"image {start.Image}", heights.Image == 0 ? Pen.OldImage : Pen.NewImage,
+    private static TimeLine LineOf(ExecutedHeights heights, ProcessStart start, Measurement run)
+    {
+        // An outdated image is listed after the first one too.
+        IReadOnlyList<RuleChange> changes = run.Upgrade!.Changes;
+        bool isNew = changes is [] ? heights.Image > 0 : changes.Any(change => change.Image == start.Image);
+        return new($"image {start.Image}", isNew ? Pen.NewImage : Pen.OldImage,
             [.. heights.Points.Select(point => (double[])[point.At / 1e3, point.Height])]);
+    }
 
     /// <summary>Splits a process's line into the parts with correct and with incorrect results.</summary>
     private static IEnumerable<TimeLine?> Parts(Process process)

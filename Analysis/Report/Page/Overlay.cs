@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Specs;
 
@@ -44,7 +45,10 @@ internal sealed record OverlaidCondition(
                 .Where(during => during.Until != SimTime.Never && during.From.TotalSeconds < until).Distinct()
                 .Select(during => (double[])[during.From.TotalSeconds, during.Until.TotalSeconds]),
         ];
-        double first = faults.Select(fault => fault[0]).DefaultIfEmpty().Min();
+
+        // The longest recovery may follow a disturbance that precedes the faults, such as a start off schedule.
+        bool hasOnlyFaults = known.All(one => RecoveryTimes.HasOneStart(one.Run.Periods?.Disturbances ?? []));
+        double first = hasOnlyFaults ? faults.Select(fault => fault[0]).DefaultIfEmpty().Min() : 0;
         double from = Math.Max(0, first - (until - first) / 10);
         return new OverlaidCondition(name, from, until, faults,
         [

@@ -62,7 +62,7 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
         string[] rows = [series.Name, time is null ? "" : RecoveryText(time),
             SymptomLabel.InLegend(result, set.Set, condition)];
         rows = Array.FindAll(rows, row => row is not "");
-        Callout? overshot = Overshot(line, set.Set, condition);
+        Callout? overshot = Overshot(line, set, condition);
 
         // A recovery whose start varies has no place on the time axis.
         if (set.RecoveryStart + time?.Value is not { } at)
@@ -75,16 +75,19 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
     }
 
     /// <summary>Points at the overshoot of a set that the Answer's reason names; null for other sets.</summary>
-    private Callout? Overshot(TimeLine line, string set, string condition)
+    private Callout? Overshot(TimeLine line, OverlaidSet set, string condition)
     {
         if (reason?.Condition != condition) return null;
-        if (Array.Find([reason.First, reason.Later], one => one.Set == set) is not { } named) return null;
+        if (Array.Find([reason.First, reason.Later], one => one.Set == set.Set) is not { } named) return null;
         if (named.Overshoot.Value <= Recovery.BandSeconds) return null;
 
-        // The overshoot is on the side opposite to the disturbance, which is where the line first leaves the band.
-        double side = Math.Sign(line.Points.Select(point => point[1])
-            .FirstOrDefault(error => Math.Abs(error) > Recovery.BandSeconds));
-        double[] peak = line.Points.MinBy(point => side * point[1])!;
+        // Earlier faults have overshoots of their own.
+        if (set.RecoveryStart is not { } start || line.Between(start, double.PositiveInfinity) is not { } recovery)
+            return null;
+
+        // A fault leaves the epoch late. A start may leave it early, and then the overshoot is on the late side.
+        double side = start > 0 ? 1 : Math.Sign(recovery.Points[0][1]);
+        double[] peak = recovery.Points.MinBy(point => side * point[1])!;
         // Other sets peak nearby, so the label names its own.
         return new Callout(peak[0], peak[1], [line.Name, $"overshoots by {ReasonText.Overshoot(named)}"], line.Pen);
     }

@@ -2,7 +2,7 @@
 
 /**
  * @typedef {{ hasDiverged: boolean, isHalted: boolean, hasIncorrectSeal: boolean, isUnknown: boolean,
- *   text: string }} RunOutcome
+ *   hasDivergedOutside: boolean, text: string }} RunOutcome
  * @typedef {{ label: string, scenario: string, set: string, text: string,
  *   squares: ({ name: string, set: string, seed: number, outcome: RunOutcome } | null)[],
  *   parts: { outcome: RunOutcome, runs: number }[] }} SeedRow
@@ -14,8 +14,9 @@
  * The square or bar of an outcome. Its signs tell the outcomes apart without colour.
  * @type {(outcome: RunOutcome, x: number, y: number, width: number, height: number) => SVGElement}
  */
-const outcomeShape = ({ hasDiverged, isHalted, hasIncorrectSeal, isUnknown }, x, y, width, height) => {
-  const looks = Object.entries({ diverged: hasDiverged, halted: isHalted, unknown: isUnknown });
+const outcomeShape = (outcome, x, y, width, height) => {
+  const { hasDiverged, isHalted, hasIncorrectSeal, isUnknown, hasDivergedOutside: outside } = outcome;
+  const looks = Object.entries({ diverged: hasDiverged, halted: isHalted, unknown: isUnknown, outside });
   const middle = x + width / 2, half = Math.min(width, height) / 2;
   const pause = `M${middle - 0.3 * half} ${y + 0.25 * height}v${height / 2}m${0.6 * half} 0v${-height / 2}`;
   const slash = `M${middle - half + 1} ${y + height - 1}L${middle + half - 1} ${y + 1}`;

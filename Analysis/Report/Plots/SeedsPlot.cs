@@ -60,6 +60,7 @@ internal sealed record SeedsPlot(DivergencePicture Chart) : ChartPicture
         {
             { HasDiverged: true, IsHalted: true } => NodeGlyphs.Ink,
             { HasDiverged: true } => NodeGlyphs.Bad,
+            { HasDivergedOutside: true } => NodeGlyphs.Bad.MixedWith(Colors.White, 0.55),
             { IsUnknown: true } => Colors.White,
             _ => Clean,
         };

@@ -10,20 +10,20 @@ namespace FlowSim.Analysis.Report;
 internal static class ReasonText
 {
     public static Claims Describe(ScenarioResult result) =>
-        new(Topic.Reason) { Details = [WhyNodesDiverged(result) ?? WhyOneRecoversFirst(result)] };
+        new(Topic.Reason) { Details = [WhyNodesDiverged(result) ?? WhyOneRecoversSooner(result)] };
 
     /// <summary>A median overshoot as the Answer and its picture give it.</summary>
     public static Prose Overshoot(SetRecovery set) =>
         new MetricFormatter(Recovery.Overshoot.Name, [set.Overshoot.Value]).Text(set.Overshoot);
 
-    private static Prose? WhyOneRecoversFirst(ScenarioResult result)
+    private static Prose? WhyOneRecoversSooner(ScenarioResult result)
     {
         if (OvershootReason.Find(result) is not { } reason) return null;
         ReadoutNames names = new(result, isMarked: false);
         (string first, string later) = (names.Set(reason.First.Set), names.Set(reason.Later.Set));
         string where = MetricFormatter.Under(reason.Condition, result);
-        return $"Why {first} recovers first{where}: after catching up, it overshoots the schedule by "
-            + Prose.Say($"{Overshoot(reason.First)}, vs {Overshoot(reason.Later)} with {later}.");
+        return $"Why {first} recovers sooner than {later}{where}: after catching up, it overshoots the schedule by "
+            + Prose.Say($"{Overshoot(reason.First)}, vs {Overshoot(reason.Later)}.");
     }
 
     private static Prose? WhyNodesDiverged(ScenarioResult result)
@@ -35,7 +35,10 @@ internal static class ReasonText
         if (alike is []) return null;
         int divergedSets =
             rates.Arms.Where(arm => arm.RunsWithDivergence.Events > 0).DistinctBy(arm => arm.Set).Count();
-        if (alike is [var all] && all.Length == divergedSets) return $"Why nodes diverged: {Clause(all)}.";
+
+        // An answer that counts halts does not say in which sets nodes diverged.
+        bool areKnown = ReadoutLeads.CountsRuns(result) || divergedSets == result.Sets.Count;
+        if (alike is [var all] && all.Length == divergedSets && areKnown) return $"Why nodes diverged: {Clause(all)}.";
 
         ReadoutNames names = new(result, isMarked: false);
         IEnumerable<string> clauses = alike.Select(same => $"with {names.Sets(same.Select(one => one.Set))}, "
@@ -59,6 +62,7 @@ internal static class ReasonText
         {
             DivergenceReason.NewImageOldRules => $"the new image {handled} blocks that belong to the old rules",
             DivergenceReason.OldImageNewRules => $"the old image {handled} blocks that belong to the new rules",
+            DivergenceReason.OutdatedImage => $"an outdated image {handled} blocks whose rules it lacks",
             DivergenceReason.ImagesDisagree => "old and new images gave different results for the same block",
             DivergenceReason.Bug => "a bug in their image changed a result",
             DivergenceReason.CopiedState => "they copied the database of a diverged node",

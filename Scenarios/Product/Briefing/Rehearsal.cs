@@ -147,7 +147,7 @@ public sealed record Outcome(Rehearsal Rehearsal, IReadOnlyList<Measurement> Run
     /// <summary>The symptoms that <see cref="Stuck"/> does not count, without mere consequences.</summary>
     internal IEnumerable<SharedSymptom> OtherSymptoms => Symptoms.Of(Runs)
         .Select(shared => shared with { Each = [.. shared.Each.Where(one => !IsCountedAsStuck(one))] })
-        .Where(shared => shared.Each.Count > 0 && !shared.IsConsequence);
+        .Where(shared => shared.Each.Count > 0 && !shared.IsImplied);
 
     /// <summary>The rate of runs that did not recover.</summary>
     internal Frequency Halts => Frequency.OfRuns(Runs.Select(IsStuck));

@@ -12,7 +12,8 @@ internal static class SymptomSentences
     /// <summary>A symptom with its runs: <c>sealing stalled for up to 4 min in 3 of 10 runs</c>.</summary>
     public static string Clause(SharedSymptom symptom) => $"{SymptomText.Clause(symptom)} {Runs(symptom)}"
         + (symptom.Worst.Cause is { Cause: not StallCause.NotIdentified and var cause }
-            ? $" (cause: {CauseText.Name(cause)})"
+            ? $" (cause{(symptom.Each.All(one => one.Cause?.Cause == cause) ? "" : " in the worst run")}: "
+                + $"{CauseText.Name(cause)})"
             : "");
 
     /// <summary>One sentence on the symptoms under a condition; empty for none.</summary>

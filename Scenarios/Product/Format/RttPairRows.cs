@@ -32,7 +32,8 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
 
         IReadOnlyList<YamlScalar> names = rows[header];
         // Data frames number their rows under an empty heading. A cell beyond the header is reported with its row.
-        int[] headed = [.. numeric.Where(column => column < names.Count && (column > 0 || names[0].Text.Length > 0))];
+        int[] headed = [.. RttPairs.WithoutOtherQuantities(
+            numeric.Where(column => column < names.Count && (column > 0 || names[0].Text.Length > 0)), names)];
         int time = headed is [var sole] ? sole : RttPairs.TypicalOf(headed, names) ?? throw Ambiguous(header);
         return RttPairs.AreReversed(names[first], names[second])
             ? new(header, second, first, time)

@@ -14,23 +14,29 @@ internal sealed record RttPairs(int Header, int From, int To, int Time)
     private const string Place = @"([ _-]?(region|city|location|name|zone|id))?\z";
     private const string Spread = @"p_?[0-9]|min|max|dev|loss|th\b";
     private const string Tally = @"count(?![a-z])|cnt|samples|pings\z|stamp";
-    private const string Timing = "rtt|latency|ping|delay|time|ms|milli|sec";
+    private const string Duration = "rtt|latency|ping|delay|ms|milli|sec", Timing = Duration + "|time";
 
     private static readonly Regex Source =
         new($"^((from|source|src|origin|sending|sender)({Place})|region\\z)", AnyCase);
     private static readonly Regex Destination =
         new($"^(to|dest|destination|dst|target|receiving|receiver|regionto){Place}", AnyCase);
 
-    /// <summary>Header patterns for the typical RTT column, in order of preference.</summary>
+    /// <summary>Header patterns for the typical RTT column, in order of preference. A "time" may be that of the
+    /// measurement.</summary>
     private static readonly Regex[] Typical =
     [
         new("median|p_?50|50th", AnyCase), new("avg|average|mean", AnyCase),
-        new($"^(?!.*({Spread}|{Tally})).*({Timing})", AnyCase),
+        new($"^(?!.*({Spread}|{Tally})).*({Duration})", AnyCase), new($"^(?!.*({Spread}|{Tally})).*time", AnyCase),
     ];
 
     /// <summary>The heading of a standard deviation or a count, whatever other words it has.</summary>
     private static readonly Regex NoTime = new(
         @"(?<![a-z])std|std(?![a-z])|^(n|num|number)[ _-]|(^|[ _-])(n|num|count|cnt)\z|(sent|received|lost)\z",
+        AnyCase);
+
+    /// <summary>The heading of another quantity that tools report beside the RTT.</summary>
+    private static readonly Regex OtherQuantity = new(
+        "jitter|(?<![a-z])(loss|hops?|km|miles|[kmg]bps|[kmg]bits?)(?![a-z])|timeout|uptime|throughput|bandwidth",
         AnyCase);
 
     /// <summary>A heading such as "pings", which means times only if no other does.</summary>
@@ -45,15 +51,22 @@ internal sealed record RttPairs(int Header, int From, int To, int Time)
         IReadOnlyList<YamlScalar> names = rows[header];
         (int from, int to) = (IndexOf(names, Source), IndexOf(names, Destination));
         if (from < 0 || to < 0 || from == to) return null;
-        int[] others = [.. Enumerable.Range(0, names.Count).Except([from, to])];
+        int[] others = [.. WithoutOtherQuantities(Enumerable.Range(0, names.Count).Except([from, to]), names)];
         if (others.Length == 0) throw names[^1].At.Error("the header has no column of times, such as 'ms'");
-        int? time = Exact(others.Where(IsNumeric), names) ?? BestOf(others, names, [.. Typical, Doubtful]);
-        return new(header, from, to, time ?? MayBeTimes(others, names).DefaultIfEmpty(others[0]).First());
+        int[] filled = others.Any(HasDigits) ? Array.FindAll(others, HasDigits) : others;
+        int? time = Exact(others.Where(IsNumeric), names) ?? BestOf(filled, names, [.. Typical, Doubtful]);
+        return new(header, from, to, time ?? MayBeTimes(filled, names).DefaultIfEmpty(filled[0]).First());
 
-        bool IsNumeric(int column) => rows.Skip(header + 1).TakeWhile(row => !NamesBothEnds(row))
-            .SelectMany(row => row.Skip(column).Take(1)).Where(cell => !RttTable.IsPlaceholder(cell))
-            .Select(RttTable.IsNumber).Distinct().ToArray() is [true];
+        bool IsNumeric(int column) => Cells(column).Select(RttTable.IsNumber).Distinct().ToArray() is [true];
+
+        bool HasDigits(int column) => Cells(column).Any(cell => cell.Text.Any(char.IsDigit));
+
+        IEnumerable<YamlScalar> Cells(int column) => rows.Skip(header + 1).TakeWhile(row => !NamesBothEnds(row))
+            .SelectMany(row => row.Skip(column).Take(1)).Where(cell => !RttTable.IsPlaceholder(cell));
     }
+
+    public static IEnumerable<int> WithoutOtherQuantities(IEnumerable<int> columns, IReadOnlyList<YamlScalar> names) =>
+        columns.Where(column => !OtherQuantity.IsMatch(names[column].Text));
 
     /// <summary>The one of the numeric columns whose heading names a typical RTT; null for none.</summary>
     public static int? TypicalOf(int[] columns, IReadOnlyList<YamlScalar> names) =>

@@ -132,6 +132,7 @@ internal sealed class RttTable
         (int header, int from, int to, int value) = table;
         IReadOnlyList<YamlScalar>? names = header < 0 ? null : sheet.Rows[header];
         long size = names is not null && UnitIn(names[value].Text) is > 0 and var own ? own : unit;
+        if (names is not null) NoteChoice(names[value], sheet.Rows.ElementAtOrDefault(header + 1) ?? []);
         int row = header + 1;
         for (; row < sheet.Rows.Count; row++)
         {
@@ -150,6 +151,13 @@ internal sealed class RttTable
         // Joined files do so.
         bool RepeatsHeader(IReadOnlyList<YamlScalar> cells) =>
             names is not null && cells.Select(cell => cell.Text).SequenceEqual(names.Select(name => name.Text));
+    }
+
+    /// <summary>No list of headings is complete, so a choice among several numbers is always told.</summary>
+    private void NoteChoice(YamlScalar heading, IReadOnlyList<YamlScalar> firstPair)
+    {
+        string note = $"{file.Name}: its rows have several numbers; the times are read from '{heading.Text}'";
+        if (firstPair.Count(IsNumber) > 1 && !notes.Contains(note)) notes.Add(note);
     }
 
     /// <summary>

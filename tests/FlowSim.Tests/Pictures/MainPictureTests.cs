@@ -33,7 +33,7 @@ public sealed class MainPictureTests
         Tiny tiny = Named(Gains);
         JsonElement chart = PictureOf(tiny).All("conditions")[0];
         JsonElement[] labels = Callouts(chart, isMarked: false);
-        Match told = Regex.Match(tiny.Result().Text("answer")!, @"by ([\d.]+ s), vs ([\d.]+ s) with defaults");
+        Match told = Regex.Match(tiny.Result().Text("answer")!, @"by ([\d.]+ s), vs ([\d.]+ s)\.");
 
         Assert.That(labels.Select(label => string.Join(' ', label.Texts("rows"))),
             Is.EqualTo([$"defaults overshoots by {told.Groups[2]}", $"low-gain overshoots by {told.Groups[1]}"]));
@@ -71,6 +71,41 @@ public sealed class MainPictureTests
         Assert.That(Callouts(chart, isMarked: true).Single().GetProperty("at").GetDouble(),
             Is.EqualTo(40 + seconds).Within(1e-6));
         Assert.That(chart.All("lines")[0].Texts("label"), Is.Empty);
+    }
+
+    [Test]
+    public void An_overshoot_is_labelled_after_the_fault_from_which_it_counts()
+    {
+        using Tiny tiny = Run(Delayed("{ name: defaults }, { name: low-gain, constants: { KI: 0.06 } }", "1..7")
+            .Replace("duration: 5m", "duration: 11m").Replace("epoch: { behind-schedule: 20s }",
+                "faults: [ { crash: { role: consensus, count: 3 }, during: 30s..70s }, "
+                + "{ crash: { role: consensus, count: 3 }, during: 400s..410s } ]"));
+        JsonElement[] labels = Callouts(PictureOf(tiny).All("conditions")[0], isMarked: false);
+
+        Assert.That(labels.Select(label => label.GetProperty("at").GetDouble()),
+            Has.Exactly(2).Items.And.All.GreaterThan(410));
+    }
+
+    [Test]
+    public void A_start_off_schedule_is_drawn_although_a_fault_follows()
+    {
+        using Tiny tiny = Run(Delayed("{ name: defaults }", "[1]")
+            + "    faults: [ { crash: { role: consensus, count: 3 }, during: 200s..206s } ]");
+        Assert.That(PictureOf(tiny).All("conditions")[0].GetProperty("from").GetDouble(), Is.Zero);
+    }
+
+    [Test]
+    public void A_run_that_diverged_outside_the_window_has_no_clean_square()
+    {
+        using Tiny tiny = Run(Upgrade("1..4", "chunks-affected: 5%", "  restores: { every: 4m, backup-age: 30s..90s }")
+            .Replace("seeds:", "pipeline: { workload: { rate: 0.5 } }\n    seeds:"));
+        string[] diverged = [.. Rows(tiny, "divergence-cases.csv").Where(row => row["diverged-at [s]"] is not "")
+            .Select(row => $"seed {row["seed"]}").Distinct()];
+        ILookup<string?, string?> squares = PictureOf(tiny).All("groups").Single().All("rows").Single().All("squares")
+            .ToLookup(square => square.GetProperty("outcome").Text("text"), square => square.Text("name"));
+
+        Assert.That(squares["diverged outside the window"], Is.Not.Empty.And.SubsetOf(diverged));
+        Assert.That(squares["no divergence"].Intersect(diverged), Is.Empty);
     }
 
     [Test]

@@ -13,7 +13,7 @@ public sealed class ReasonTests
     {
         Tiny tiny = Named(Gains);
         GroupCollection said = Regex.Match(Reason(tiny) ?? "",
-            @"^Why low-gain recovers first: .* by ([\d.]+) s, vs ([\d.]+) s with defaults\.$").Groups;
+            @"^Why low-gain recovers sooner than defaults: .* by ([\d.]+) s, vs ([\d.]+) s\.$").Groups;
 
         Assert.That(said[0].Success, Is.True, Reason(tiny));
         foreach ((string set, string printed) in new[] { ("low-gain", said[1].Value), ("defaults", said[2].Value) })
@@ -34,9 +34,14 @@ public sealed class ReasonTests
     [TestCase("{ name: slow, cruise-ctl-min-view-duration: 720ms, constants: { KI: 0.6 } }, "
         + "{ name: low-gain, constants: { KI: 0.001 } }",
         TestName = "A_slower_catch_up_is_not_blamed_on_the_overshoot")]
+    [TestCase("{ name: tight, cruise-ctl-max-view-duration: 800ms }, "
+        + "{ name: gain, cruise-ctl-max-view-duration: 800ms, constants: { KI: 0.06 } }, "
+        + "{ name: both, constants: { KI: 0.06 }, cruise-ctl-max-view-duration: 1200ms, hotstuff-min-timeout: 2s }, "
+        + "{ name: wide, cruise-ctl-max-view-duration: 1200ms, hotstuff-min-timeout: 2s }",
+        TestName = "An_order_that_two_other_sets_contradict_has_no_reason")]
     public void No_reason_is_given_for(string sets)
     {
-        using Tiny tiny = Run(Delayed(sets));
+        using Tiny tiny = Run(Delayed(sets, "1..7"));
         Assert.That(Reason(tiny), Is.Null);
     }
 
@@ -53,8 +58,39 @@ public sealed class ReasonTests
     [Test]
     public void A_baseline_that_recovers_first_gets_the_reason()
     {
-        using Tiny tiny = Run(Delayed("{ name: low-gain, constants: { KI: 0.06 } }, { name: high-gain }"));
-        Assert.That(Reason(tiny), Does.StartWith("Why low-gain recovers first").And.EndWith(" s with high-gain."));
+        using Tiny tiny = Run(Delayed("{ name: low-gain, constants: { KI: 0.06 } }, { name: high-gain }", "1..7"));
+        Assert.That(Reason(tiny), Does.StartWith("Why low-gain recovers sooner than high-gain: "));
+    }
+
+    [Test]
+    public void Seeds_that_cannot_separate_the_sets_give_no_reason()
+    {
+        using Tiny tiny = Run(Delayed("{ name: defaults }, { name: low-gain, constants: { KI: 0.06 } }", "1..2"));
+        Assert.That(tiny.Result().Text("answer"), Does.Contain("cannot separate").And.Not.Contain("Why "));
+    }
+
+    [Test]
+    public void An_outdated_image_is_not_called_the_new_one()
+    {
+        using Tiny tiny = Run(Upgrade("1..2", "chunks-affected: 50%", "  outdated: { execution: 1 }"));
+        Assert.That(Rows(tiny, "divergence-cases.csv").Where(row => row["diverged"] is "1").Select(row => row["image"]),
+            Is.Not.Empty.And.All.EqualTo("older"));
+        Assert.That(Reason(tiny), Does.EndWith(": an outdated image executed blocks whose rules it lacks."));
+    }
+
+    [Test]
+    public void An_answer_about_halts_names_the_sets_that_diverged()
+    {
+        using Tiny tiny = Run(File.ReadAllText(Named(Rejoining).Scenario).Replace("diverged-per-rejoin", "halted"));
+        Assert.That(Reason(tiny), Does.StartWith("Why nodes diverged: with mistake, the new image"));
+    }
+
+    [Test]
+    public void An_image_with_both_rules_diverges_only_by_its_bug()
+    {
+        using Tiny tiny = Run(Upgrade("1..2", "chunks-affected: 5%, bug: { chunks-affected: 50% }", "")
+            .Replace("[hcu]", "[protocol-version]"));
+        Assert.That(Reason(tiny), Is.EqualTo("Why nodes diverged: a bug in their image changed a result."));
     }
 
     [Test]

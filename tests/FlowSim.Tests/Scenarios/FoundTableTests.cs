@@ -136,6 +136,12 @@ public sealed class FoundTableTests
     [TestCase("from,to,rtt_std,value\n", "2,RTT"), TestCase("from,to,rtt,avg\n", "1/2/3,RTT")]
     [TestCase("from,to,rtt,avg\n", ",RTT"), TestCase("from,to,rtt_std\n", "RTT")]
     [TestCase("from,to,host,lastdelay\n", "h,RTT"), TestCase("from,to,host,rtt (n=100)\n", "h,RTT")]
+    [TestCase("a,b,jitter_ms,latency_ms\n", "3,RTT"), TestCase("from,to,jitter_ms,latency_ms\n", "3,RTT")]
+    [TestCase("a,b,rtt_ms,avg_jitter_ms\n", "RTT,3"), TestCase("a,b,rtt_ms,avg_loss\n", "RTT,2")]
+    [TestCase("a,b,rtt_ms,mean_throughput_mbps\n", "RTT,500"), TestCase("a,b,timeouts,rtt_ms\n", "2,RTT")]
+    [TestCase("a,b,time,ms\n", "1200,RTT"), TestCase("from,to,hops,value\n", "12,RTT")]
+    [TestCase("a,b,timeout_ms,rtt_ms\n", "1000,RTT")]
+    [TestCase("a,b,uptime,ms\n", "99,RTT"), TestCase("from,to,time,latency_class\n", "RTT,low")]
     public void Rows_that_begin_with_two_names_are_pairs(string header, string cells) => Assert.That(
         Matrix(header + string.Join('\n',
             Pairs().Select(pair => $"{pair.From},{pair.To},{cells.Replace("RTT", pair.Ms)}"))),
@@ -163,10 +169,19 @@ public sealed class FoundTableTests
     [TestCase("p,q,pings,value\na,b,900,40", "m.csv:1:1: cannot tell which column has the round-trip times")]
     [TestCase("0,1,2,3\na,b,900,40", "m.csv:1:1: cannot tell which column has the round-trip times")]
     [TestCase("p,q,rtt_n,rtt_std\na,b,900,4", "m.csv:1:1: cannot tell which column has the round-trip times")]
+    [TestCase("p,q,distance_km\na,b,630", "m.csv:1:1: cannot tell which column has the round-trip times")]
+    [TestCase("p,q,latency,hops\na,b,90 ± 2,12", "m.csv:1:1: cannot tell which column has the round-trip times")]
+    [TestCase("from,to,bandwidth_mbps\na,b,270", "m.csv:1:9: the header has no column of times")]
     [TestCase("a,b,40\na,c,timeout\nb,c,50", "m.csv:2:5: 'timeout' is not a number")]
     [TestCase("p,q,ms\na,b,91,5", "m.csv:2:1: this line has 4 cells, but the header has 3")]
     public void What_may_be_meant_otherwise_is_refused(string text, string mistake) => Assert.That(
         () => RttMatrix.Read(File(text)), Throws.TypeOf<ScenarioException>().With.Message.Contains(mistake));
+
+    [TestCase("p,q,queue,rtt_ms\na,b,7,40", "rtt_ms"), TestCase("from,to,min,avg\na,b,7,40", "avg")]
+    [TestCase("p,q,tool,ms\na,b,fping,40", null)]
+    public void A_choice_among_several_numbers_is_told(string text, string? heading) => Assert.That(
+        RttMatrix.Read(File(text)).Notes.SingleOrDefault(note => note.Contains("several numbers"))?.Split('\'')[1],
+        Is.EqualTo(heading));
 
     [TestCase("id,role,weight,region,operator", "Node ID,Role,Stake,Region,Node Operator")]
     [TestCase("consensus", "Consensus Node")]
