@@ -45,10 +45,10 @@ internal sealed record LagCondition(string Name, IReadOnlyList<double[]> Steps, 
         new(result.Conditions.Count > 1 ? Name : "", "sealing lag (blocks)",
         0, Sets.Select(one => (double)one.Seconds * one.Lags.Count).Concat(Steps.Select(step => step[1])).Max(),
         [.. Sets.Select(one => one.Line(Series.OfSet(result, one.Set, Series.LabelOf(result, one.Set))))])
-    {
-        Spans = [0, 1],
-        Bands = [.. Steps.Select(step => new TimeBand(step[0], step[1], "load step"))],
-    };
+        {
+            Spans = [0, 1],
+            Bands = [.. Steps.Select(step => new TimeBand(step[0], step[1], "load step"))],
+        };
 }
 
 /// <summary>One run's largest sealing lag in each interval of <paramref name="Seconds"/>.</summary>

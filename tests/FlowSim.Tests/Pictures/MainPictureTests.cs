@@ -281,7 +281,7 @@ public sealed class MainPictureTests
         ExportedFigure figure = ExportedFigure.Of(Named(study), MainPicture.Name);
         IEnumerable<string> labels = main.All(study is Gains ? "conditions" : "panes")
             .SelectMany(chart => chart.All("callouts")).SelectMany(callout => callout.Texts("rows"));
-        Assert.That(labels, Is.Not.Empty.And.All.Matches<string>(figure.Has));
+        Assert.That(labels, Is.Not.Empty.And.All.Matches<string>(label => figure.Has(label!)));
     }
 
     [Test]

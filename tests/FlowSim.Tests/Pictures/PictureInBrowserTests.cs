@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Threading.Tasks;
 using FlowSim.Tests.Browser;
-using FlowSim.Tests.Scenarios;
 using PuppeteerSharp;
 using static FlowSim.Tests.Pictures.PictureStudies;
 
