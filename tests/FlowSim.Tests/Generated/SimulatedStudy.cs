@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
+using FlowSim.Analysis.Result;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Generated;
@@ -23,8 +24,9 @@ internal sealed class SimulatedStudy
         if (Shared.Contains(study) && study.Command is "run") ChartAgreement.Request(tiny);
         using StringWriter output = new();
         using StringWriter error = new();
+        ScenarioResult? evaluated = null;
         int code = CommandLine.Run([study.Command, tiny.Scenario, "--out", tiny.Results, "--workers", "1"],
-            output, error, null, null, result => subject = result.Subject);
+            output, error, null, null, result => (subject, evaluated) = (result.Subject, result));
         Answer = output.ToString();
         if (code is not (ExitCode.Ok or ExitCode.ExpectationMissed))
             throw new InvalidOperationException(Answer + error);
@@ -34,7 +36,7 @@ internal sealed class SimulatedStudy
         string proposals = Path.Combine(tiny.Results, "s", "tiny-proposals.yaml");
         AnsweredYaml = File.Exists(proposals) ? File.ReadAllText(proposals) : study.Yaml;
         if (!Shared.Contains(study)) return;
-        if (study.Command is "run") Figures = ChartAgreement.Of(tiny);
+        if (study.Command is "run") Figures = ChartAgreement.Of(tiny, evaluated!);
         string details = outputs?.Cached.Output ?? tiny.Call(study.Command, "--workers", "1").Output;
         rendered = RenderedStudy.Read(tiny.Results, Answer, details) with { Yaml = study.Yaml };
     }

@@ -201,7 +201,8 @@ public sealed class MainPictureTests
             .OfType<Notice.Executed>().Select(one => one.Result.Height.Value)];
         ulong restored = heights.Zip(heights.Skip(1)).First(pair => pair.Second + 10 < pair.First).Second;
 
-        Assert.That(label.Texts("rows"), Is.EqualTo(["restores a backup,", Invariant($"goes back to block {restored}")]));
+        Assert.That(label.Texts("rows"),
+            Is.EqualTo(["restores a backup,", Invariant($"goes back to block {restored}")]));
         Assert.That(tiny.Result().Text("answer"), Does.Contain("Why nodes diverged: after a restore from a backup, "));
     }
 

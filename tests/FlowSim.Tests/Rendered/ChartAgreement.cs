@@ -1,4 +1,5 @@
 using System.Text.Json;
+using FlowSim.Analysis.Result;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Generated;
@@ -8,6 +9,9 @@ namespace FlowSim.Tests.Generated;
 internal sealed record ChartAgreement(string Name, ExportedFigure Figure, JsonElement Page)
 {
     public static readonly string[] Names = ["decides", "divergence", "sweep", "halt-risk", "trade-off", "map"];
+
+    /// <summary>The trade-offs of the result, which the report has only if the decision is one.</summary>
+    private JsonElement[] TradeOffs { get; init; } = [];
 
     private JsonElement[] Charts
     {
@@ -21,7 +25,8 @@ internal sealed record ChartAgreement(string Name, ExportedFigure Figure, JsonEl
                 "divergence" => [.. Named("By set").Concat(Named("By condition")).Concat(Named("Divergence")).Take(1)],
                 "sweep" or "halt-risk" => [.. OfKind("curves")
                     .Where(one => one.Text("factor") is HaltRiskSweep.Factor == (Name is "halt-risk"))],
-                _ => [.. OfKind(Name is "map" ? "map" : "tradeoff")],
+                "map" => [.. OfKind("map")],
+                _ => OfKind("tradeoff").Any() ? [.. OfKind("tradeoff")] : TradeOffs,
             };
 
             IEnumerable<JsonElement> OfKind(string kind) => all.Where(one => one.Text("kind") == kind);
@@ -37,12 +42,13 @@ internal sealed record ChartAgreement(string Name, ExportedFigure Figure, JsonEl
         foreach (string name in Names) File.WriteAllText(Path.Combine(tiny.Derived, $"{name}.svg"), "");
     }
 
-    public static ChartAgreement[] Of(Tiny tiny) =>
+    public static ChartAgreement[] Of(Tiny tiny, ScenarioResult result) =>
     [
         .. from name in Names.Append("compare")
            let file = new FileInfo(Path.Combine(tiny.Derived, $"{name}.svg"))
            where file is { Exists: true, Length: > 0 }
-           select new ChartAgreement(name, new ExportedFigure(File.ReadAllText(file.FullName)), tiny.Html()),
+           select new ChartAgreement(name, new ExportedFigure(File.ReadAllText(file.FullName)), tiny.Html())
+           { TradeOffs = name is "trade-off" ? TradeOffsOf(result) : [] },
     ];
 
     public IEnumerable<string> Faults()
@@ -60,6 +66,10 @@ internal sealed record ChartAgreement(string Name, ExportedFigure Figure, JsonEl
         .SelectMany(chart => Read<Facet>(chart, "facets"))
         .Where(facet => facet.Axis.Contains("diverge"))
         .Any(facet => facet.Rows.All(row => row.Marks is [] || Figure.Has(row.Text)));
+
+    private static JsonElement[] TradeOffsOf(ScenarioResult result) =>
+        [.. new FigureCharts(result.Shown, null).TradeOffs
+            .Select(chart => JsonSerializer.SerializeToElement(chart, JsonSerializerOptions.Web))];
 
     private static T[] Read<T>(JsonElement chart, string name) =>
         [.. chart.Items(name).Select(one => one.Deserialize<T>(JsonSerializerOptions.Web)!)];
@@ -113,7 +123,8 @@ internal sealed record ChartAgreement(string Name, ExportedFigure Figure, JsonEl
 
     private IEnumerable<string> MisplacedMarks()
     {
-        int legend = Name is not ("sweep" or "halt-risk") ? 0
+        // A single panel of curves has its labels on its lines.
+        int legend = Name is not ("sweep" or "halt-risk") || Panels().Count() == 1 ? 0
             : Read<Series>(Charts[0], "series").Count(one => one.Name.Length > 0);
         var drawn = Figure.Marks[legend..];
         int count = Panels().Sum(panel => Math.Max(panel.Across.Length, panel.Up.Length));

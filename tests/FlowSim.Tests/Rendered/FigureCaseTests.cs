@@ -96,7 +96,11 @@ public sealed class FigureCaseTests
         File.WriteAllText(Path.Combine(tiny.Derived, "compare.svg"), "");
         (int code, _, string error) = tiny.AsTyped(command, "--workers", "1");
         Assert.That(code, Is.Zero, error);
-        ChartAgreement[] all = ChartAgreement.Of(tiny);
+
+        // Only 'run' hands its result out, and it would rewrite this report.
+        using Tiny twin = new(AnyStudy.FileOf(keys));
+        if (tiny.LastResult is null) twin.AsTyped("run");
+        ChartAgreement[] all = ChartAgreement.Of(tiny, tiny.LastResult ?? twin.LastResult!);
         Assert.That(all.SelectMany(one => one.Faults(), (one, fault) => $"{one.Name} {fault}"), Is.Empty);
         return all.ToDictionary(one => one.Name);
     }

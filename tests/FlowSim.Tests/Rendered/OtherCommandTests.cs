@@ -46,7 +46,7 @@ public sealed class OtherCommandTests
 
         Assert.That(charts.TradeOffs.Single().Views.Select(view => view.Title), Is.EqualTo(["outage"]));
         Assert.That(charts.Values!.Facets.Select(facet => facet.Title), Is.EqualTo(["base case", "outage", "outage"]));
-        Assert.That(ChartAgreement.Of(tiny).SelectMany(figure => figure.Faults()), Is.Empty);
+        Assert.That(ChartAgreement.Of(tiny, answer.Result).SelectMany(figure => figure.Faults()), Is.Empty);
         Assert.That(answer.Output, Does.Contain("estimates.csv; figures: decides.png and 1 more; --details"));
     }
 }

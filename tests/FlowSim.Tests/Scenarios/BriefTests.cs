@@ -74,8 +74,8 @@ public sealed class BriefTests
             output.IndexOf("Simulation report: ", StringComparison.Ordinal)));
         Assert.That(File.ReadAllLines(files.PathOf("results/nodes-rolling.yaml"))[0], Does.StartWith("# Written by: ")
             .And.EndWith(" --strategy rolling --window 1m --seeds 1"));
-        Assert.That(page, Does.Not.Match("<script|<img|<link|https?:(?!//localhost:)"),
-            "it needs no network and runs nothing");
+        Assert.That(page, Does.Not.Match(@"<script|<img|<link|src=|https?:(?!//(localhost:|developers\.flow\.com/))"),
+            "it loads nothing and runs nothing");
 
         using StringWriter progress = new();
         Assert.That(Brief(files, progress, options), Is.EqualTo((ExitCode.Ok, output, "")));
@@ -194,8 +194,6 @@ public sealed class BriefTests
     [TestCase("0 -2", false, "Finalization stays live, but sealing may halt. In 1 of 2 runs sealing halted and had not "
         + "resumed by the end. Finalization never stalled in 2 runs; rare halts may have been missed.")]
     [TestCase("2390 2390", true, "Yes, as planned: no new blocks for about 40 min.")]
-    [TestCase("1190 1190 2390", true, "Yes, as planned: no new blocks for about 20 min (median), and for 40 min in the "
-        + "slowest of 3 runs.")]
     [TestCase("2390 -1", true, "Yes, and it may not recover from the planned stop. In 1 of 2 runs finalization halted "
         + "and had not resumed by the end.")]
     public void Every_standstill_counts_in_the_first_answer(string runs, bool isStop, string answer)

@@ -77,6 +77,11 @@ public sealed class ChecklistTests
         Assert.That((SimTime.Zero + rehearsal.Length - lastStart).TotalSeconds, Is.GreaterThan(290));
     }
 
+    [Test]
+    public void A_spork_gives_its_longest_downtime_beside_the_median() => Assert.That(
+        FirstAnswer.Downtime([1200, 2400, 1200]),
+        Does.EndWith("for about 20 min (median), and for 40 min in the slowest of 3 runs."));
+
     [Test, Long]
     public void A_spork_does_not_warn_of_its_planned_stop()
     {

@@ -88,7 +88,7 @@ public sealed class MapTests
             Assert.That(tiny.DerivedFiles().Keys,
                 Is.EqualTo(new[]
                 {
-                    "all-runs.csv", "estimates.csv", "map.csv",
+                    "all-runs.csv", "answer.png", "answer.svg", "estimates.csv", "map.csv",
                     "map.md", "map.png", "map.svg", "result.json", "run.png", "run.svg",
                     "runs.csv",
                 }));

@@ -49,7 +49,7 @@ public sealed class OperatorNamesTests
         ("--chunk_data_pack_dir", RollbackTool, 41), ("--datadir", "cmd/util/cmd/common/flags.go", 11),
         ("util remove-execution-fork", "cmd/util/cmd/remove-execution-fork/cmd/root.go", 19),
         ("without-netgo-without-adx", "Makefile", 23), ("--chunk-workers", "cmd/verification_builder.go", 83),
-        ("--admin-addr", "cmd/scaffold.go", 196),
+        ("--admin-addr", "cmd/scaffold.go", 196), ("--loglevel", "cmd/scaffold.go", 175),
         ("run_command", "admin/README.md", 15), ("commandName", "admin/README.md", 15),
         ("set-log-level", "cmd/scaffold.go", 2010), ("stop-at-height", "cmd/execution_builder.go", 198),
         ("--pause-execution", "cmd/execution_config.go", 132), ("--emergency-sealing-active", Consensus, 163),

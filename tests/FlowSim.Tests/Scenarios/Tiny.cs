@@ -42,6 +42,9 @@ public sealed class Tiny : IDisposable
     /// <summary>Where a scenario's derived files are.</summary>
     public string Derived => Path.Combine(Results, "s", "tiny");
 
+    /// <summary>The last result of the latest command; null if it had none.</summary>
+    public ScenarioResult? LastResult { get; private set; }
+
     /// <summary>Runs the scenario in this process, alone unless told otherwise.</summary>
     public (int Code, string Output, string Error) Run(params string[] more) => Call("run", more);
 
@@ -61,6 +64,7 @@ public sealed class Tiny : IDisposable
         List<ScenarioResult> results = [];
         int code = CommandLine.Run([verb, Scenario, "--out", Results, .. more], output, error, null, null, results.Add);
         results.ForEach(Answers.ShortAnswerTests.AssertComplete);
+        LastResult = results.LastOrDefault();
         return (code, output.ToString(), error.ToString());
     }
 
