@@ -44,6 +44,25 @@ const summaryCard = scenario => {
     summaryFoot(scenario), element('div', { class: 'figure' }));
 };
 
+/** @param {HTMLElement} card */
+const figureIn = card => /** @type {HTMLElement} */ (card.querySelector('.figure'));
+
+/**
+ * Draws the cards' figures, and returns the cards of the first row whose figure leaves the screen.
+ * @param {HTMLElement[]} cards
+ * @param {Scenario[]} scenarios
+ */
+const drawFigures = (cards, scenarios) => cards.filter((card, i) => {
+  const figure = figureIn(card), draw = () => drawSummaryFigure(figure, scenarios[i]);
+  if (card.offsetTop === cards[0].offsetTop) {
+    fitToScreen(figure, 200, draw);
+    return figure.getBoundingClientRect().bottom + scrollY > innerHeight;
+  }
+  figure.replaceChildren();
+  draw();
+  return false;
+});
+
 /**
  * @param {HTMLElement} host
  * @param {Scenario[]} scenarios
@@ -52,11 +71,12 @@ const drawSummaries = (host, scenarios) => {
   const cards = scenarios.map(summaryCard);
   // Pictures take the size of their card, so all cards must be in place first.
   host.append(element('ul', { class: 'scenarios' }, ...cards));
-  cards.forEach((card, i) => {
-    const figure = /** @type {HTMLElement} */ (card.lastElementChild);
-    const draw = () => drawSummaryFigure(figure, scenarios[i]);
-    if (card.offsetTop === cards[0].offsetTop) fitToScreen(figure, 200, draw);
-    else draw();
-    figure.after(...captionOf(setNotes(labelsIn(figure), [scenarios[i]])));
-  });
+  const tall = drawFigures(cards, scenarios), firstRow = cards.filter(card => card.offsetTop === cards[0].offsetTop);
+  // A long Answer is lower in a wider card. It takes room from its only neighbour, if both then fit.
+  for (const share of tall.length === 1 && firstRow.length === 2 ? [58, 72, null] : []) {
+    for (const card of firstRow)
+      card.style.flexBasis = share === null ? '' : `calc(${card === tall[0] ? share : 100 - share}% - 5px)`;
+    if (drawFigures(cards, scenarios).length === 0) break;
+  }
+  cards.forEach((card, i) => card.append(...captionOf(setNotes(labelsIn(figureIn(card)), [scenarios[i]]))));
 };

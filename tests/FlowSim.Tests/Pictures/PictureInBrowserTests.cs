@@ -40,6 +40,23 @@ public sealed class PictureInBrowserTests
     }
 
     [Test]
+    public async Task A_long_answer_takes_room_from_its_neighbour_so_that_both_pictures_fit()
+    {
+        await using OpenReport report = await Open(Rejoining);
+        double[] bottoms = await report.Value<double[]>("""
+            (() => {
+              const [own] = page.scenarios, host = element('main');
+              const answer = Array(9).fill('Nodes diverged in some of the runs of this study. '.repeat(2));
+              document.body.replaceChildren(host);
+              drawSummaries(host, [{ ...own, parts: { ...own.parts, answer: [...answer, ...answer.slice(4)] } }, own]);
+              return [...host.querySelectorAll('.figure')].map(one => one.getBoundingClientRect().bottom);
+            })()
+            """);
+
+        Assert.That(bottoms, Has.Exactly(2).Items.And.All.InRange(400, 720));
+    }
+
+    [Test]
     public async Task A_chart_over_time_gives_its_values([Values] bool byKeyboard)
     {
         await using OpenReport report = await Open(Gains);
