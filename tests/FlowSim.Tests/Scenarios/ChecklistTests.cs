@@ -82,15 +82,32 @@ public sealed class ChecklistTests
         FirstAnswer.Downtime([1200, 2400, 1200]),
         Does.EndWith("for about 20 min (median), and for 40 min in the slowest of 3 runs."));
 
+    [Test]
+    public void A_cause_is_given_for_all_runs_only_if_they_share_it([Values] bool isShared)
+    {
+        Measurement run = new(new RunKey("s", "a", 1), [], new DurationHistogram(), new ViewSeries(1, []));
+        StallCause other = isShared ? StallCause.LostQuorum : StallCause.NotIdentified;
+        SharedSymptom stalls = new(SymptomKind.CollectionStall,
+            [Stall(200, StallCause.LostQuorum), Stall(100, other)], 2);
+
+        Assert.That(SymptomSentences.Clause(stalls),
+            Does.EndWith(isShared ? "(cause: a lost quorum)" : "(cause in the worst run: a lost quorum)"));
+
+        RunSymptom Stall(double seconds, StallCause cause) =>
+            new(SymptomKind.CollectionStall, run, new Bounded(seconds, Bound.None)) { Cause = new(cause, 0, []) };
+    }
+
     [Test, Long]
-    public void A_spork_does_not_warn_of_its_planned_stop()
+    public void A_spork_warns_of_unsealed_transactions_but_not_of_its_planned_stop()
     {
         using RunbookFleet fleet = new("spork", 5, [4, 1, 2, 3, 1]);
+        fleet.Order = fleet.Order with { LoadState = SimDuration.FromSeconds(1200) };
         Outcome planned = fleet.Run(fleet.Scenario()).Outcome;
 
         Assert.That(planned.Pauses.Single(), Is.GreaterThan(60));
         Assert.That(new BriefVerdict(fleet.Order, [planned]).Text,
-            Does.Contain("no new blocks for about").And.Not.Contain("finalization stalled"));
+            Does.Contain("no new blocks for about").And.Not.Contain("finalization stalled")
+                .And.Contain("of transactions were not sealed"));
     }
 
     /// <summary>The old chain is HEALTHY too.</summary>
