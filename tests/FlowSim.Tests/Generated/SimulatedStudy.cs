@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
-using FlowSim.Analysis.Result;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Generated;

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using FlowSim.Analysis.Result;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Generated;
