@@ -39,6 +39,11 @@ internal sealed record RttPairs(int Header, int From, int To, int Time)
         "jitter|(?<![a-z])(loss|hops?|km|miles|[kmg]bps|[kmg]bits?)(?![a-z])|timeout|uptime|throughput|bandwidth",
         AnyCase);
 
+    /// <summary>A heading that names the RTT and then remarks on it, as in "rtt_ms (timeout 2000)".</summary>
+    private static readonly Regex Remarked = new(
+        @"(rtt|latency|ping|delay|round[ _-]?trip|^ms).*([(\[,]|(?<![a-z])(with|without|incl|excl|no)(?![a-z]))",
+        AnyCase);
+
     /// <summary>A heading such as "pings", which means times only if no other does.</summary>
     private static readonly Regex Doubtful = new($"^(?!.*({Spread})).*({Timing})", AnyCase);
 
@@ -66,7 +71,10 @@ internal sealed record RttPairs(int Header, int From, int To, int Time)
     }
 
     public static IEnumerable<int> WithoutOtherQuantities(IEnumerable<int> columns, IReadOnlyList<YamlScalar> names) =>
-        columns.Where(column => !OtherQuantity.IsMatch(names[column].Text));
+        columns.Where(column => !IsOtherQuantity(names[column].Text));
+
+    private static bool IsOtherQuantity(string heading) =>
+        OtherQuantity.Match(heading) is { Success: true } word && !Remarked.IsMatch(heading[..word.Index]);
 
     /// <summary>The one of the numeric columns whose heading names a typical RTT; null for none.</summary>
     public static int? TypicalOf(int[] columns, IReadOnlyList<YamlScalar> names) =>

@@ -140,7 +140,9 @@ public sealed class FoundTableTests
     [TestCase("a,b,rtt_ms,avg_jitter_ms\n", "RTT,3"), TestCase("a,b,rtt_ms,avg_loss\n", "RTT,2")]
     [TestCase("a,b,rtt_ms,mean_throughput_mbps\n", "RTT,500"), TestCase("a,b,timeouts,rtt_ms\n", "2,RTT")]
     [TestCase("a,b,time,ms\n", "1200,RTT"), TestCase("from,to,hops,value\n", "12,RTT")]
-    [TestCase("a,b,timeout_ms,rtt_ms\n", "1000,RTT")]
+    [TestCase("a,b,timeout_ms,rtt_ms\n", "1000,RTT"), TestCase("a,b,rtt_jitter (ms),latency\n", "3,RTT")]
+    [TestCase("from,to,rtt_ms (timeout 2000)\n", "RTT"), TestCase("from,to,latency_incl_jitter,samples\n", "RTT,9")]
+    [TestCase("a,b,ping (no loss),hops\n", "RTT,12")]
     [TestCase("a,b,uptime,ms\n", "99,RTT"), TestCase("from,to,time,latency_class\n", "RTT,low")]
     public void Rows_that_begin_with_two_names_are_pairs(string header, string cells) => Assert.That(
         Matrix(header + string.Join('\n',
