@@ -7,7 +7,10 @@ namespace FlowSim.Tests.Released;
 public sealed class ExampleRunIdTests
 {
     private static readonly string[] Archives =
-        ["0ba6110b-studies", "9239569f-studies", "b8afbf61-studies", "6b98e738-studies", "7333f496-studies"];
+    [
+        "0ba6110b-studies", "9239569f-studies", "b8afbf61-studies", "6b98e738-studies", "7333f496-studies",
+        "43dab50f-studies",
+    ];
 
     private Release[] releases = [];
 
@@ -22,7 +25,7 @@ public sealed class ExampleRunIdTests
 
     [Test]
     public void Every_example_is_found() =>
-        Assert.That(Archives.Select(archive => ExamplesIn(archive).Length), Is.EqualTo([69, 81, 82, 82, 82]));
+        Assert.That(Archives.Select(archive => ExamplesIn(archive).Length), Is.EqualTo([69, 81, 82, 82, 82, 82]));
 
     /// <remarks>Planning can be slow, so releases that have the same text share one plan.</remarks>
     [TestCaseSource(nameof(Examples))]

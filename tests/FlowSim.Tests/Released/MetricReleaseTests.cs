@@ -9,7 +9,7 @@ public sealed class MetricReleaseTests
     private static readonly (string Version, string Commit)[] Archives =
     [
         ("0.4.0", "d061462e"), ("0.5.0", "16ade3ae"), ("0.6.0", "0ba6110b"), ("0.7.0", "9239569f"),
-        ("0.8.0", "b8afbf61"), ("0.9.0", "6b98e738"), ("0.10.0", "7333f496"),
+        ("0.8.0", "b8afbf61"), ("0.9.0", "6b98e738"), ("0.10.0", "7333f496"), ("0.11.0", "43dab50f"),
     ];
 
     [Test]

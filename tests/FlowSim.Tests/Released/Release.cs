@@ -38,6 +38,9 @@ public sealed class Release : IDisposable
     /// <summary>Version 0.10.0.</summary>
     public static readonly string Twelfth = "7333f496";
 
+    /// <summary>Version 0.11.0.</summary>
+    public static readonly string Thirteenth = "43dab50f";
+
     private readonly Written folder = new();
 
     public Release(string commit) => ZipFile.ExtractToDirectory(ArchiveOf(commit), PathOf("."), overwriteFiles: true);

@@ -11,7 +11,7 @@ public sealed class ReleasedTests
     private static readonly string[] Commits =
     [
         Release.First, Release.Second, Release.Third, Release.Fourth, Release.Fifth, Release.Sixth, Release.Seventh,
-        Release.Eighth, Release.Ninth, Release.Tenth, Release.Eleventh, Release.Twelfth,
+        Release.Eighth, Release.Ninth, Release.Tenth, Release.Eleventh, Release.Twelfth, Release.Thirteenth,
     ];
 
     [TestCaseSource(nameof(Commits))]
@@ -37,7 +37,7 @@ public sealed class ReleasedTests
     [Test]
     public void Every_released_name_remains(
         [Values("f6adba19", "59b6fc07", "a25a2a3a", "d061462e", "16ade3ae", "0ba6110b", "9239569f", "b8afbf61",
-            "6b98e738", "7333f496")] string commit,
+            "6b98e738", "7333f496", "43dab50f")] string commit,
         [Values("choice", "metric", "word")] string kind)
     {
         string[] released = [.. Release.Offered(commit, kind).Select(line => $"{kind} {line}")];

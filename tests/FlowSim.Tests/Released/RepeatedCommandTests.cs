@@ -16,6 +16,7 @@ namespace FlowSim.Tests.Released;
 [TestFixture("b8afbf61")]
 [TestFixture("6b98e738")]
 [TestFixture("7333f496")]
+[TestFixture("43dab50f")]
 public sealed class RepeatedCommandTests(string commit)
 {
     /// <summary>Scenarios, or single files, whose results were corrected since. Their columns, JSON fields and names of

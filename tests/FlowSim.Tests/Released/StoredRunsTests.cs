@@ -29,7 +29,7 @@ public sealed class StoredRunsTests
 
     [Test]
     public void Records_open_whole(
-        [Values("59b6fc07", "0ba6110b", "9239569f", "b8afbf61", "6b98e738", "7333f496")] string commit)
+        [Values("59b6fc07", "0ba6110b", "9239569f", "b8afbf61", "6b98e738", "7333f496", "43dab50f")] string commit)
     {
         using Release then = new(commit);
         string[] files = Directory.GetFiles(then.PathOf("results/records"), "*.json", SearchOption.AllDirectories);
@@ -77,6 +77,7 @@ public sealed class StoredRunsTests
     [TestCase("b8afbf61", "nightly")]
     [TestCase("6b98e738", "nightly")]
     [TestCase("7333f496", "nightly")]
+    [TestCase("43dab50f", "nightly")]
     public void The_runs_of_a_baseline_are_recognized_by_their_inputs(string commit, string name)
     {
         using Release then = new(commit);
@@ -92,6 +93,7 @@ public sealed class StoredRunsTests
     [TestCase("b8afbf61", 1, 3)]
     [TestCase("6b98e738", 1, 2)]
     [TestCase("7333f496", 1, 2)]
+    [TestCase("43dab50f", 1, 2)]
     public void A_history_opens_whole_and_stays_as_it_is(string commit, int nightCount, int newSeedCount)
     {
         using Release then = new(commit);
