@@ -120,14 +120,14 @@ public static class DivergenceMetrics
     { IsOccasional = true, IsTrouble = true, Headline = "network recovery time" };
 
     public static readonly MetricDefinition ScriptsRefused = new("scripts-refused", "scripts",
-        "Client scripts that no node could execute.",
+        "Client scripts that no node could execute, or that found their access node offline.",
         NoneIsBest, Unfinished.Nothing, 2)
-    { IsOccasional = true, Label = "unanswered scripts" };
+    { IsOccasional = true, Label = "unanswered scripts", Needs = Requirement.ScriptsOrUpgrade };
 
     public static readonly MetricDefinition ScriptsWrong = new("scripts-wrong", "scripts",
         "Client scripts that were answered from a diverged state.",
         NoneIsBest, Unfinished.Nothing, 2)
-    { IsOccasional = true, Label = "incorrect script results" };
+    { IsOccasional = true, Label = "incorrect script results", Needs = Requirement.ScriptsOrUpgrade };
 
     public static readonly MetricDefinition OutdatedNodes = new("outdated-nodes", "nodes",
         "Nodes of any role that are online at the end of the run with software that predates a rule change that "

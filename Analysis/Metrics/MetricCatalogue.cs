@@ -46,11 +46,11 @@ public static class MetricCatalogue
     {
         PeriodMetric? part = PeriodMetrics.Find(metric.Name);
         metric = part?.Latency ?? metric;
-        Requirement?[] needs =
-        [
-            Meters.FirstOrDefault(meter => meter.Metrics.Contains(metric))?.Needs, metric.Needs,
-            PlannedDisturbances.NeedOf(part?.Period),
-        ];
+        // Two meters share the script metrics, so only the metric's own precondition applies.
+        MeterKind? meter = ScriptObserver.Kind.Metrics.Contains(metric)
+            ? null
+            : Meters.FirstOrDefault(one => one.Metrics.Contains(metric));
+        Requirement?[] needs = [meter?.Needs, metric.Needs, PlannedDisturbances.NeedOf(part?.Period)];
         return needs.FirstOrDefault(need => need?.IsMet(spec) == false);
     }
 
@@ -85,6 +85,7 @@ public sealed class RunObserver : IProbe, IHasStageProbes
         [
             .. MetricCatalogue.Meters
                 .Concat([GossipWatch.Kind, RuleAnswers.Kind, CauseObserver.Kind, ChangeObserver.Kind])
+                .Append(ScriptObserver.Kind)
                 .Where(kind => kind.Needs?.IsMet(spec) ?? true),
             PeriodObserver.Kind,
         ];

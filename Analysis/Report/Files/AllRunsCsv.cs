@@ -140,7 +140,10 @@ internal static class AllRunsCsv
         HashSet<string> swept = [.. rows.SelectMany(row => row.Factors).Select(level => level.Factor)];
         HashSet<string> measured = MeasuredNames(rows), newer = MetricsAfter070(rows);
         bool isRecoveryNew = JudgedStudy.HasOnlyNewRecovery(rows.Select(row => row.Run).OfType<Measurement>());
-        ILookup<bool, Column<RunRow>> isNewest = Metrics(measured, MetricCatalogue.Known.Except(MetricTable.Newest))
+        // Before 0.12.0, only runs with an upgrade had the script metrics.
+        bool hasUpgrade = rows.Any(row => row.Spec is not { Upgrade: null });
+        MetricDefinition[] newest = [.. MetricTable.Newest, .. hasUpgrade ? [] : ScriptObserver.Kind.Metrics];
+        ILookup<bool, Column<RunRow>> isNewest = Metrics(measured, MetricCatalogue.Known.Except(newest))
             .ToLookup(one => isRecoveryNew && Recovery.Has(one.Name));
         ILookup<bool, Column<RunRow>> isNewer = isNewest[false].ToLookup(column => newer.Contains(column.Name));
         Column<RunRow>[] rest =
@@ -159,7 +162,7 @@ internal static class AllRunsCsv
             .. OfExposure.Where(IsUsed), .. SymptomsOf(rows, SymptomsAfter060), .. isNewer[true],
             .. VariedCounts(rows).ExceptBy(released.Select(one => one.Name), one => one.Name),
             .. isNewest[true], .. PeriodColumns.Of(rows), .. OfLosses.Where(IsUsed),
-            .. Metrics(measured, MetricTable.Newest),
+            .. Metrics(measured, newest),
         ];
         CsvFormat.Write(text, [.. released, .. added], released.Length, released.Length, rows);
 

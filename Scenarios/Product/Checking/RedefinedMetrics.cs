@@ -32,8 +32,9 @@ internal static class RedefinedMetrics
 
         if (now.Planned is { Spec: var spec })
         {
-            // These needed load steps, or a fault that ends.
-            if (!before.Figures.ContainsKey(metric) && IsAmong([.. MetricCatalogue.After070(spec)])) return true;
+            // These needed load steps, a fault that ends, or an upgrade.
+            if (!before.Figures.ContainsKey(metric)
+                && IsAmong([.. MetricCatalogue.After070(spec), .. ScriptObserver.Kind.Metrics])) return true;
 
             // The recovery counted only from the last fault.
             bool isBefore090 = !known.Contains(RunPeriods.RecoveryLength);

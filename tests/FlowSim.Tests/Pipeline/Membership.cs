@@ -13,4 +13,6 @@ internal sealed record Membership(ulong Epoch, params (Role Role, int[] Nodes)[]
     public override IReadOnlyList<IReadOnlyList<NodeId>> Clusters => [Active(Role.Collection)];
 
     public override bool IsEjected(NodeId node) => false;
+
+    internal override bool Lists(NodeId node) => Members.Any(m => m.Nodes.Contains(node.Index));
 }
