@@ -29,12 +29,12 @@ scenarios:
 
   # A stress test, with one possible cause of divergence per set and no bug. Missing 2 min at 0.5% of chunks is about as
   # risky as missing 100 min at 0.01%. We chose that share and the other inputs after trial runs, so that few seeds show
-  # each effect. With other seeds (from 7101), 6 of 16 runs of 'rolling' diverged, which gave no verdict on it.
+  # each effect. With other seeds (from 7101), 8 of 16 runs of 'rolling' diverged; its rates got no verdict.
   - name: upgrade-strategies
     tags: [tour]
     question: How often do rolling or rejoining execution nodes diverge?
     profile: mainnet-2026
-    nodes: { consensus: 4, collection: 1, verification: 4, access: 2 }   # keeps the 7 execution nodes
+    nodes: { consensus: 4, collection: 2, verification: 4, access: 2 }   # keeps the 7 execution nodes
     pipeline: { workload: { rate: 1.6 } }     # transactions per second, as in the profile
     seeds: 1..16
     decides: [diverged-per-rejoin, diverged-per-node-upgrade, halted]

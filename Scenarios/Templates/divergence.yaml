@@ -4,7 +4,7 @@ scenarios:
   - name: divergence
     question: How often do rolling or rejoining nodes diverge?
     profile: mainnet-2026
-    nodes: { consensus: 8, collection: 2, access: 2 }   # keeps the profile's 7 execution and 19 verification nodes
+    nodes: { consensus: 8, collection: 3, access: 2 }   # keeps the profile's 7 execution and 19 verification nodes
     pipeline: { workload: { rate: 1.6 } }             # transactions per second, as in the profile
     seeds: 1..15
     upgrade-study:                                    # 'flowsim schema' describes all keys

@@ -5,7 +5,7 @@ scenarios:
   - name: safeguards
     question: Which safeguard lowers the risk of a height-coordinated upgrade most?
     profile: mainnet-2026
-    nodes: { consensus: 5, collection: 1, access: 1 }   # keeps the profile's 7 execution and 19 verification nodes
+    nodes: { consensus: 5, collection: 3, access: 1 }   # keeps the profile's 7 execution and 19 verification nodes
     pipeline: { workload: { rate: 1.6 } }               # transactions per second, as in the profile
     seeds: 1..20
     upgrade-study:                                      # 'flowsim schema' describes all keys

@@ -28,7 +28,7 @@ function limits(s) {
 export const readme = {
   FlowSim: s => s.given('.NET 10'),
   'How do parameters change latency?': s => s.given('20 s behind', '20 nodes', '99th'),
-  'How often do nodes diverge?': s => s.given('18 nodes, of which 7', '0.5% of', '520 nodes'),
+  'How often do nodes diverge?': s => s.given('19 nodes, of which 7', '0.5% of', '520 nodes'),
   'What else it does': () => {},
   Findings: findings,
   Limits: limits,

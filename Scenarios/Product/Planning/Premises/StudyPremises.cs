@@ -193,5 +193,5 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
     }
 
     private IEnumerable<string> Network() => StudyDetails.ReducedRoles(own[0].World) is [] ? []
-        : ["It is scaled down, and so too small to judge quorum loss, DKG failure or halt times."];
+        : ["It is scaled down, and so too small to judge quorum loss, DKG failure, halt times or lost transactions."];
 }
