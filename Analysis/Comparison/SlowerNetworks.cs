@@ -61,7 +61,7 @@ internal static class SlowerNetworks
     private static bool IsSlower(SetOfRuns set, SetOfRuns other, MetricDefinition latency)
     {
         Estimate? longer = Change(set, other, Runtime);
-        if (longer?.Value > Resolution || longer is { HasInterval: true, Low: > 0 }) return true;
+        if (longer?.Value > Resolution) return true;
         if (PeriodMetrics.Find(latency.Name) is not { Period: var period }) return false;
 
         // The runtime covers the whole run, which dilutes a disturbance, and mixes it with the time after it.

@@ -120,6 +120,20 @@ public sealed class SlowerNetworkTests
         Assert.That(Decision.Of(JudgedStudy.Of(runs, criteria)).Outcome, Is.EqualTo(DecisionOutcome.Unranked));
     }
 
+    [TestCase(0.0001, "right")]
+    [TestCase(0.011, null)]
+    public void A_network_is_slower_only_by_a_difference_that_matters(double longer, string? winner)
+    {
+        Criteria criteria = Criteria.Usual with
+        {
+            Decides = [P50],
+            Choices = new Dictionary<string, string>() { ["right"] = "", ["wrong"] = "" },
+        };
+        Measurement[] runs =
+            [.. Set("right", (P50, 2.6), (Runtime, 0.156 + longer)), .. Set("wrong", (P50, 3), (Runtime, 0.156))];
+        Assert.That(Decision.Of(JudgedStudy.Of(runs, criteria)).Winners.SingleOrDefault(), Is.EqualTo(winner));
+    }
+
     [TestCase(0, "likely better")]
     [TestCase(200, "likely lower")]
     public void A_set_that_stalls_longer_is_not_likely_better(double longWaits, string verdict)
