@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
@@ -10,9 +9,6 @@ internal sealed record ScopedSymptom(FindingScope Scope, SharedSymptom Symptom);
 /// <summary>Compares the symptoms of a result's sets. A symptom that all sets have counts against none.</summary>
 internal static class SetSymptoms
 {
-    /// <summary>A smaller difference between the shares of lost transactions counts against no set.</summary>
-    private const double LostMargin = 0.001;
-
     extension(ScenarioResult result)
     {
         /// <summary>A set's symptoms under all conditions, the gravest first.</summary>
@@ -53,12 +49,12 @@ internal static class SetSymptoms
         public bool LosesMore(string set) => result.SamplesOf(set).Any(own => result.LosesMoreIn(own));
 
         /// <summary>The same under one condition.</summary>
-        public bool LosesMoreIn(ScopedRuns own) => ExcessLosses(result, own).Any(excess => excess.Low > 0);
+        public bool LosesMoreIn(ScopedRuns own) => ExcessLosses(result, own).Any(excess => excess.IsSignificant);
 
         /// <summary>Whether a set's mean loss is over twice such a rival's, significantly or not. A loss in few runs is
         /// never significant, however large it is.</summary>
         public bool MayLoseMore(string set) => result.SamplesOf(set)
-            .Any(own => ExcessLosses(result, own).Any(excess => 2 * excess.Value > own.Runs.Average(FailedShare)));
+            .Any(own => ExcessLosses(result, own).Any(excess => excess.IsOverTwice));
     }
 
     /// <summary>A set that is ruled out is no alternative to one that is not. A search still compares its proposals
@@ -75,16 +71,9 @@ internal static class SetSymptoms
         grave.Kind is SymptomKind.Fork or SymptomKind.Halt && grave.Kind < lesser.Kind
         && (long)grave.Each.Count * lesser.OfRuns >= (long)lesser.Each.Count * grave.OfRuns;
 
-    /// <summary>The mean excess over each alternative, if it is beyond the margin.</summary>
-    private static IEnumerable<Estimate> ExcessLosses(ScenarioResult result, ScopedRuns own)
-    {
-        if (!own.Runs.Any(run => FailedShare(run) > LostMargin)) return [];
-        return from rival in result.Samples
-               where rival.Scope with { Set = own.Scope.Set } == own.Scope
-               let excess = ExcessBySeed(own, rival)
-               where excess is not [] && excess.Average() > LostMargin && IsAlternative(result, rival)
-               select Estimate.OfMean(excess, "share")!;
-    }
+    /// <summary>The comparisons with each alternative whose mean excess is beyond the margin.</summary>
+    private static IEnumerable<ExcessLoss> ExcessLosses(ScenarioResult result, ScopedRuns own) =>
+        ExcessLoss.Find(result.Samples, own).Where(excess => IsAlternative(result, excess.Rival));
 
     /// <summary>In a halt, transactions stay under way, so a rival would gain by halting.</summary>
     private static bool IsAlternative(ScenarioResult result, ScopedRuns rival) =>
@@ -95,16 +84,6 @@ internal static class SetSymptoms
     private static bool EndsStuck(Measurement run) => RunStalls.Of(run).Any(stall => stall.IsOpen && stall.IsOutage)
         || (run.Disruptions ?? []).Any(one =>
             one is { Of: StalledStage.Clients, During.Until: null } && one.Held.TotalSeconds >= RunStall.Minute);
-
-    private static double[] ExcessBySeed(ScopedRuns own, ScopedRuns rival)
-    {
-        IEnumerable<double?> bySeed = own.Runs.Join(rival.Runs, run => run.Key.Seed, run => run.Key.Seed,
-            (run, other) => FailedShare(run) - FailedShare(other));
-        return [.. bySeed.OfType<double>()];
-    }
-
-    private static double? FailedShare(Measurement run) =>
-        run is { Health.Fates: { Submitted: > 0 } fates, ForkedSince: null } ? fates.FailedShare : null;
 
     private static bool ExceedsUplink(ScopedRuns sample) => sample.Runs.Any(run => run.ExceededUplink is not null);
 

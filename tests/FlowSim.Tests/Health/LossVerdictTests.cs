@@ -30,6 +30,32 @@ public sealed class LossVerdictTests
         Assert.That(result.Answer, Does.Contain("lossy also beats slow, but loses more transactions"));
     }
 
+    /// <remarks>Unadjusted, the intervals would accuse a set in about half of the studies.</remarks>
+    [TestCase(0, 0, 0.05)]
+    [TestCase(25, 0.95, 1)]
+    public void Among_eight_sets_only_a_real_loss_is_found(int excess, double least, double most)
+    {
+        const int Studies = 300;
+        Random random = new(1);
+        ScenarioResult simulated = Simulated("duration: 50s");
+        int accusing = Enumerable.Range(0, Studies)
+            .Select(_ => WithLosses(simulated, [.. Enumerable.Range(0, 8).Select(Draw)]))
+            .Count(study => study.Samples.Any(one => study.LosesMoreIn(one)));
+        Assert.That(accusing / (double)Studies, Is.InRange(least, most));
+
+        int[] Draw(int set) => [.. Enumerable.Range(0, 10).Select(_ => random.Next(20, 40) + (set == 0 ? excess : 0))];
+    }
+
+    /// <remarks>With two degrees of freedom, Bonferroni's adjustment would miss even the largest of these.</remarks>
+    [Test]
+    public void Three_seeds_find_the_real_losses_of_a_sweep()
+    {
+        int[][] lost = [[47, 48, 52], [22, 29, 29], [19, 28, 27], [18, 27, 26], [17, 26, 25], [0, 0, 0]];
+        ScenarioResult study = WithLosses(Simulated("duration: 50s"), lost);
+        Assert.That(study.Samples.Select(one => study.LosesMoreIn(one)),
+            Is.EqualTo([true, true, true, true, true, false]));
+    }
+
     [Test]
     public void A_rival_whose_transactions_are_stuck_does_not_lose_less()
     {
@@ -54,5 +80,23 @@ public sealed class LossVerdictTests
             + "{ name: worse, faults: [ { crash: { role: collection }, during: 60s..100s } ] } ]");
         long most = result.SamplesOf("lossy").Single().Runs.Max(run => run.Health!.Fates!.Failed);
         Assert.That(result.Answer, Does.Contain($"; with lossy, up to {most}."));
+    }
+
+    /// <summary>A study whose runs each refused so many of 230 transactions, by set and seed.</summary>
+    private static ScenarioResult WithLosses(ScenarioResult simulated, int[][] refused)
+    {
+        ScopedRuns sample = simulated.Samples[0];
+        Measurement healthy = sample.Runs[0];
+        return simulated with
+        {
+            Samples = [.. refused.Select((bySeed, set) =>
+                new ScopedRuns(sample.Scope with { Set = $"set-{set}" }, [.. bySeed.Select(Losing)]))],
+        };
+
+        Measurement Losing(int count, int seed) => healthy with
+        {
+            Key = healthy.Key with { Seed = (ulong)seed },
+            Health = healthy.Health! with { Fates = new(230 - count, 0, [new(LossReason.NotAccepted, count)]) },
+        };
     }
 }

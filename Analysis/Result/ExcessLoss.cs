@@ -1,0 +1,65 @@
+using System.Runtime.CompilerServices;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+using MathNet.Numerics.Distributions;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>A set's mean share of refused and lost transactions exceeds a rival's under the same condition.</summary>
+/// <param name="P">The p-value of the paired t test.</param>
+/// <param name="IsOverTwice">Whether the set's share is over twice the rival's.</param>
+internal sealed record ExcessLoss(ScopedRuns Own, ScopedRuns Rival, double P, bool IsOverTwice)
+{
+    /// <summary>A smaller difference between the shares counts against no set.</summary>
+    private const double Margin = 0.001;
+
+    /// <summary>Each test depends on all others, so a study's are made once.</summary>
+    private static readonly ConditionalWeakTable<IReadOnlyList<ScopedRuns>, ILookup<FindingScope, ExcessLoss>> Tested =
+        [];
+
+    public bool IsSignificant { get; private init; }
+
+    public static IEnumerable<ExcessLoss> Find(IReadOnlyList<ScopedRuns> study, ScopedRuns own) =>
+        Tested.GetValue(study, TestAll)[own.Scope];
+
+    /// <summary>The Benjamini-Hochberg procedure. Among equal losses it is as strict as Bonferroni's, which would miss
+    /// the real losses of a sweep with few seeds.</summary>
+    private static ILookup<FindingScope, ExcessLoss> TestAll(IReadOnlyList<ScopedRuns> study)
+    {
+        ExcessLoss?[] comparisons =
+        [
+            .. from own in study
+               where own.Runs.Any(run => FailedShare(run) > Margin)
+               from rival in study
+               where rival.Scope.Set != own.Scope.Set && rival.Scope with { Set = own.Scope.Set } == own.Scope
+               select Compare(own, rival),
+        ];
+        ExcessLoss[] found = [.. comparisons.OfType<ExcessLoss>().OrderBy(one => one.P)];
+        double step = (1 - Estimate.Confidence) / comparisons.Length;
+        int significant = found.Length;
+        while (significant > 0 && found[significant - 1].P > significant * step) significant--;
+        return found.Select((one, rank) => one with { IsSignificant = rank < significant })
+            .ToLookup(one => one.Own.Scope);
+    }
+
+    /// <summary>Null unless the mean excess is beyond the margin.</summary>
+    private static ExcessLoss? Compare(ScopedRuns own, ScopedRuns rival)
+    {
+        double[] excess = [.. own.Runs.Join(rival.Runs, run => run.Key.Seed, run => run.Key.Seed,
+            (run, other) => FailedShare(run) - FailedShare(other)).OfType<double>()];
+        if (excess is [] || excess.Average() <= Margin) return null;
+        return new ExcessLoss(own, rival, TestMean(excess), 2 * excess.Average() > own.Runs.Average(FailedShare));
+    }
+
+    private static double TestMean(double[] excess)
+    {
+        int n = excess.Length;
+        if (n == 1) return 1;
+        double mean = excess.Average();
+        double error = Math.Sqrt(excess.Sum(one => (one - mean) * (one - mean)) / (n - 1) / n);
+        return error == 0 ? 0 : 2 * StudentT.CDF(0, 1, n - 1, -mean / error);
+    }
+
+    private static double? FailedShare(Measurement run) =>
+        run is { Health.Fates: { Submitted: > 0 } fates, ForkedSince: null } ? fates.FailedShare : null;
+}
