@@ -108,6 +108,12 @@ public readonly record struct ViewRow(
     /// releases, or if no node entered it.</summary>
     public int? Offline { get; init; }
 
+    /// <summary>Mean over the same nodes of how far their clocks were ahead; 0 in records before 0.12.0.</summary>
+    internal double ClockOffsetSeconds { get; init; }
+
+    /// <summary>How far the view is behind schedule in true time. A controller errs by its clock's offset.</summary>
+    internal double ScheduleErrorSeconds => ErrorSeconds - ClockOffsetSeconds;
+
     /// <summary>When the leader built the block: its header timestamp.</summary>
     public double MadeSeconds => PublishedSeconds - DelaySeconds;
 

@@ -114,8 +114,8 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
     private MeasureCurve ScheduleErrors()
     {
         ILookup<int, double?> errors = run.Views.Rows
-            .Where(row => double.IsFinite(row.PublishedSeconds) && double.IsFinite(row.ErrorSeconds))
-            .ToLookup(row => (int)(row.PublishedSeconds / PointSeconds), row => (double?)row.ErrorSeconds);
+            .Where(row => double.IsFinite(row.PublishedSeconds) && double.IsFinite(row.ScheduleErrorSeconds))
+            .ToLookup(row => (int)(row.PublishedSeconds / PointSeconds), row => (double?)row.ScheduleErrorSeconds);
         return new MeasureCurve(ChangeMeasure.ScheduleError,
             [.. Enumerable.Range(0, last / PointSeconds).Select(point => Thousandths(errors[point].Average()))]);
     }

@@ -135,7 +135,7 @@ public sealed class ConsensusObserver : IMeter
                 epochEnds.Incorporated(node, incorporated.Block.View, entry.At);
                 break;
             case Notice.ControllerUpdated updated:
-                Observed(node, updated.Observation);
+                Observed(node, updated.Observation, entry.At);
                 break;
             case Notice.EnteredView entered:
                 Entered(node, entered, entry.At);
@@ -233,12 +233,13 @@ public sealed class ConsensusObserver : IMeter
     /// Records a controller observation, unless the node is catching up. Such a node mistakes its downtime for
     /// controller error, which steers nothing but would swamp the view's mean error.
     /// </summary>
-    private void Observed(int node, in ControllerObservation observation)
+    private void Observed(int node, in ControllerObservation observation, SimTime at)
     {
         newestObserved = ulong.Max(newestObserved, observation.View.Value);
         if (observation.View.Value + CatchingUpViews <= newestObserved) return;
         ref ViewSlot slot = ref window.At(observation.View.Value);
         ControllerErrors.Observed(ref slot, in observation);
+        slot.ClockOffsetSum += (observation.At - at).TotalSeconds;
         ScheduleDrift.Observed(ref slot, in observation);
         controller.Observed(node, ref slot, in observation);
         limits.Observed(in observation);

@@ -223,7 +223,7 @@ public sealed class PublicationDelays(ObservedCommittee committee)
 
 /// <summary>Settling time: how long the controllers take to get back on schedule after a disturbance.</summary>
 /// <remarks>
-/// Recovery is the first observed view from which the mean error over nodes stays small for <see cref="HoldViews"/>
+/// Recovery is the first observed view from which the error in true time stays small for <see cref="HoldViews"/>
 /// views: an error that merely crosses zero leaves the band sooner. Later views are ignored, so the time does not
 /// depend on when the run ends. A run that ends before recovery gives a censored value: its time off schedule.
 /// Permanent faults count as part of the environment.
@@ -237,7 +237,7 @@ public sealed class Recovery(ObservedCommittee committee)
 
     public static readonly MetricDefinition Time = new("recovery-time", "s",
         "Longest time from the end of a [disturbance](../statistics.md#periods) of consensus until the epoch is back "
-        + "on schedule, meaning that the mean controller error stays within ±1.25 s for 50 consecutive views. If a "
+        + "on schedule, meaning that it stays within ±1.25 s of it for 50 consecutive views, in true time. If a "
         + "run's only disturbances are faults, it counts from the last one that ends.",
         Absolute(Good.Lower, 10, TenViews), Unfinished.UpToTheEnd, 2)
     { Needs = Disturbance, Headline = "schedule recovery time", IsOccasional = true };
@@ -249,8 +249,8 @@ public sealed class Recovery(ObservedCommittee committee)
     { Needs = Disturbance, Headline = "share of unrecovered runs", IsOccasional = true };
 
     internal static readonly MetricDefinition Overshoot = new("overshoot", "s",
-        "How far the epoch ran ahead of schedule during its recovery, by the mean controller error. It counts "
-        + "until the epoch has recovered and that error has had no new low for 50 views. Censored if the run ended "
+        "How far the epoch ran ahead of schedule during its recovery, in true time. It counts "
+        + "until the epoch has recovered and its error has had no new low for 50 views. Censored if the run ended "
         + "first. If a start or a change left the epoch ahead of schedule, it is how far the epoch fell behind.",
         Absolute(Good.Lower, 0.5, Chosen), Unfinished.UpToTheEnd, 1)
     { Needs = Disturbance, Label = "overshoot", IsOccasional = true, IsExtreme = true };
@@ -314,10 +314,10 @@ public sealed class Recovery(ObservedCommittee committee)
     public void Take(in ViewSlot slot)
     {
         if (slot.Observations == 0) return;
-        double at = slot.MeanObservedAt;
+        double at = slot.TrueObservedAt;
         if (at < start || HasSettled) return;
-        if (side == 0) side = slot.MeanError < -BandSeconds ? -1 : 1;
-        double error = side * slot.MeanError;
+        if (side == 0) side = slot.ScheduleError < -BandSeconds ? -1 : 1;
+        double error = side * slot.ScheduleError;
         overshoot = Math.Max(overshoot, 0 - error);
         bool isStillBehind = views < HoldViews && error > BandSeconds && overshoot <= BandSeconds;
         if (isStillBehind) CatchUpSeconds = at - start;

@@ -117,7 +117,7 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
     {
         const int Ample = 5 * ShortestAfter;
         double over = lastEnd == SimTime.Never ? 2 * end.TotalSeconds : SimTime.Max(lastEnd, end).TotalSeconds;
-        double error = run.Views.Rows.Select(row => Math.Abs(row.ErrorSeconds)).LastOrDefault(double.IsFinite);
+        double error = run.Views.Rows.Select(row => Math.Abs(row.ScheduleErrorSeconds)).LastOrDefault(double.IsFinite);
         double more = Math.Max(Ample, lastEnd < end ? Remaining : 0) + SecondsPerError * error;
         return new SimTime((long)Math.Min(long.MaxValue / 2.0, (over + more) * SimDuration.NanosecondsPerSecond));
     }

@@ -39,7 +39,7 @@ internal sealed class RecoveryTimes(ObservedCommittee committee)
     public void Take(in ViewSlot slot)
     {
         afterLastFault.Take(in slot);
-        while (waiting.TryPeek(out _, out double start) && start <= slot.MeanObservedAt) running.Add(waiting.Dequeue());
+        while (waiting.TryPeek(out _, out double start) && start <= slot.TrueObservedAt) running.Add(waiting.Dequeue());
         foreach ((Recovery schedule, Windup windup) in running)
         {
             schedule.Take(in slot);

@@ -48,7 +48,7 @@ internal sealed class ScheduleSettling
         initial = all.Where(row => row.View + Recovery.HoldViews >= first && row.View <= first + FirstViews)
             .Select(Size).DefaultIfEmpty().Max();
         crossings = [.. Enumerable.Range(0, views.Length).Skip(1)
-            .Where(i => views[i].ErrorSeconds < 0 != views[i - 1].ErrorSeconds < 0)];
+            .Where(i => views[i].ScheduleErrorSeconds < 0 != views[i - 1].ScheduleErrorSeconds < 0)];
     }
 
     /// <summary>Null if the controller is still catching up when the run ends.</summary>
@@ -93,7 +93,7 @@ internal sealed class ScheduleSettling
         return later.Count(row => !row.Finalized) > Math.Max(2, LostShare * later.Length);
     }
 
-    private static double Size(ViewRow row) => Math.Abs(row.ErrorSeconds);
+    private static double Size(ViewRow row) => Math.Abs(row.ScheduleErrorSeconds);
 
     private bool StaysOnSchedule(double from)
     {

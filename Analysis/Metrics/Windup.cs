@@ -54,6 +54,6 @@ internal sealed class Windup(SimTime start)
         gap -= gap / slot.IntegratorSamples;
         if (blocks++ < ReturnBlocks && found > 2 * usual) gap = Math.Max(gap, found);
         if (gap <= usual / 2 || slot.Ki * gap <= Negligible) gap = 0;
-        else lastWoundUp = slot.MeanObservedAt;
+        else lastWoundUp = slot.TrueObservedAt;
     }
 }

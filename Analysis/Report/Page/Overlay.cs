@@ -76,7 +76,7 @@ internal sealed record OverlaidCondition(
 }
 
 /// <summary>One set's means at evenly spaced times; null where one of its runs has no block yet, or no more.</summary>
-/// <param name="Errors">The controllers' error in seconds.</param>
+/// <param name="Errors">The schedule's error in seconds of true time.</param>
 /// <param name="ViewTimes">Elapsed time per view around each time. Unlike a median, it is comparable with the target.
 /// </param>
 /// <param name="Halts">The halts and other problems of its runs; empty for none.</param>
@@ -91,7 +91,7 @@ internal sealed record OverlaidSet(
     public static OverlaidSet Of(SetOfRuns set, double from, double until)
     {
         double step = (until - from) / Steps;
-        double[] errors = Means(row => row.ErrorSeconds), views = Means(row => row.View);
+        double[] errors = Means(row => row.ScheduleErrorSeconds), views = Means(row => row.View);
         return new OverlaidSet(set.Name, set.Runs.Count, set.Runs[0].Views.Settings.FirstOrDefault()?.TargetSeconds,
             [.. errors.Select(Rounded)],
             [.. views.Select((_, i) => i is 0 or Steps ? null : Rounded(2 * step / (views[i + 1] - views[i - 1])))],

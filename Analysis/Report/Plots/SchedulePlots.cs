@@ -13,9 +13,9 @@ internal static class SchedulePlots
 
     /// <inheritdoc cref="ViewDuration"/>
     public static CurvePlot ControllerError(IReadOnlyList<Measurement> runs, OverlaidCondition? chart) =>
-        OverTime(runs, chart, "controller error", set => set.Errors) with
+        OverTime(runs, chart, "schedule error", set => set.Errors) with
         {
-            YLabel = "controller error (s), late is positive",
+            YLabel = "schedule error (s), late is positive",
             Reference = 0,
         };
 

@@ -18,8 +18,8 @@ public sealed class ControllerRuns
     /// <summary>The quantities of the chart: view time, schedule error, and the P, I and D terms.</summary>
     internal static readonly IReadOnlyList<Func<ViewRow, double>> Quantities =
     [
-        row => row.ViewTimeSeconds, row => row.ErrorSeconds, row => row.PTermSeconds, row => row.ITermSeconds,
-        row => row.DTermSeconds,
+        row => row.ViewTimeSeconds, row => row.ScheduleErrorSeconds, row => row.PTermSeconds,
+        row => row.ITermSeconds, row => row.DTermSeconds,
     ];
 
     private readonly ILookup<ulong, ControllerRun> bySeed;

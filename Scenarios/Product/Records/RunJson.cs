@@ -182,6 +182,7 @@ internal sealed record ViewsJson(
     public List<int?>? EndedByTc { get; init; }
     public List<double>? PromptDuration_s { get; init; }
     public List<int?>? Offline { get; init; }
+    public List<double>? ClockOffset_s { get; init; }
     public IReadOnlyList<ControllerSetting>? Settings { get; init; }
 
     public static ViewsJson Of(ViewSeries views)
@@ -198,6 +199,8 @@ internal sealed record ViewsJson(
             EndedByTc = Count(row => row.EndedByTc is { } isSo ? (isSo ? 1 : 0) : null),
             PromptDuration_s = Reals(row => row.PromptDurationSeconds),
             Offline = Count(row => row.Offline),
+            ClockOffset_s = views.Rows.All(row => row.ClockOffsetSeconds == 0) ? null
+                : Column(row => row.ClockOffsetSeconds),
             Settings = views.Settings.Count == 0 ? null : views.Settings,
         };
 
@@ -224,6 +227,7 @@ internal sealed record ViewsJson(
                 EndedByTc = EndedByTc?[i] is { } ended ? ended != 0 : null,
                 PromptDurationSeconds = PromptDuration_s?[i] ?? double.NaN,
                 Offline = Offline?[i],
+                ClockOffsetSeconds = ClockOffset_s?[i] ?? 0,
             };
         }
 

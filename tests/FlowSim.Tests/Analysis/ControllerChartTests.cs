@@ -172,11 +172,11 @@ public sealed class ControllerChartTests
         CruiseControl control = new(config, new View(Whole(file, "initialView")),
             new EpochTiming(new View(Whole(epoch, "firstView")), new View(Whole(epoch, "finalView")),
                 Whole(epoch, "targetDuration_s"), Whole(epoch, "targetEndTime_unix_s")), null);
-        Say(new Notice.Runs(1, default));
+        Say(new Notice.Runs(1, default), SimTime.Zero);
         foreach (JsonElement step in file.All("steps"))
         {
-            Say(new Notice.ControllerUpdated(control.Observe(
-                new View(Whole(step, "view")), default, new SimTime((long)Whole(step, "t_ns")))!.Value));
+            SimTime at = new((long)Whole(step, "t_ns"));
+            Say(new Notice.ControllerUpdated(control.Observe(new View(Whole(step, "view")), default, at)!.Value), at);
         }
 
         observer.End(SimTime.Zero);
@@ -186,9 +186,9 @@ public sealed class ControllerChartTests
 
         static ulong Whole(JsonElement json, string name) => json.GetProperty(name).GetUInt64();
 
-        void Say(Notice notice)
+        void Say(Notice notice, SimTime at)
         {
-            for (int node = 0; node < 2; node++) observer.On(new TraceEvent(SimTime.Zero, new NodeId(node), notice));
+            for (int node = 0; node < 2; node++) observer.On(new TraceEvent(at, new NodeId(node), notice));
         }
     }
 

@@ -71,7 +71,7 @@ public sealed class LayoutTests
         ["decides"] = ["median finality latency (s)"],
         ["finality"] = ["finality latency (s)", "percentile"],
         ["view-duration"] = ["simulated time (s)", "view duration (s)"],
-        ["controller-error"] = ["simulated time (s)", "controller error (s)"],
+        ["controller-error"] = ["simulated time (s)", "schedule error (s)"],
         ["controller"] = ["View time (s", "Schedule error (s", "Controller terms (s"],
         ["compare"] = ["difference in median finality latency (s)"],
         ["divergence"] = ["nodes per upgrade"],
