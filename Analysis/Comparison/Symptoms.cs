@@ -8,18 +8,11 @@ namespace FlowSim.Analysis.Comparison;
 /// </summary>
 internal static class Symptoms
 {
-    /// <summary>Larger shares of unsealed transactions are a symptom: as a set's mean, and in one run.</summary>
-    private const double UnsealedOfSet = 0.1, UnsealedOfRun = 0.2;
-
-    /// <summary>A stall explains the transactions of its own time, and of half as long for the backlog.</summary>
-    private const double Backlog = 1.5;
-
     /// <summary>The symptoms of one run, the gravest first, with at most one of each kind.</summary>
-    public static IReadOnlyList<RunSymptom> Of(Measurement run) => Found(run, UnsealedOfRun, countsDrift: true);
+    public static IReadOnlyList<RunSymptom> Of(Measurement run) => Found(run, (LosesMany: false, Drifts: true));
 
     /// <summary>The symptoms of one set's runs under one condition, the gravest first.</summary>
-    /// <remarks>The other runs decide whether a run's drift counts, or a share of unsealed transactions below 20%.
-    /// </remarks>
+    /// <remarks>The other runs decide whether a run's drift counts.</remarks>
     public static IReadOnlyList<SharedSymptom> Of(IReadOnlyList<Measurement> sample)
     {
         (bool, bool) trend = TrendOf(sample);
@@ -35,9 +28,9 @@ internal static class Symptoms
         [.. found.GroupBy(one => one.Kind).OrderBy(same => same.Key)
             .Select(same => new SharedSymptom(same.Key, [.. same], ofRuns))];
 
-    /// <summary>What the runs of one set show only together.</summary>
-    public static (bool LosesMany, bool Drifts) TrendOf(IReadOnlyList<Measurement> sample) => (
-        sample.Average(run => RecordedHealth.Of(run).UnsealedShare) > UnsealedOfSet, ScheduleSymptom.IsShared(sample));
+    /// <summary>What the runs of one set show only together. Only older records need <c>LosesMany</c>.</summary>
+    public static (bool LosesMany, bool Drifts) TrendOf(IReadOnlyList<Measurement> sample) =>
+        (PooledLosses.AreMany(sample), ScheduleSymptom.IsShared(sample));
 
     /// <summary>Whether a run's record has every indicator. If not, having no symptom means "not stored".</summary>
     public static bool AreStored(Measurement run) => run.Health is { IsPartial: false };
@@ -121,10 +114,7 @@ internal static class Symptoms
 
     private static RunSymptom[] BesideDivergence(Measurement run) => [.. Of(run).Where(one => !one.FollowsDivergence)];
 
-    private static List<RunSymptom> Found(Measurement run, (bool LosesMany, bool Drifts) trend) =>
-        Found(run, trend.LosesMany ? UnsealedOfSet : UnsealedOfRun, trend.Drifts);
-
-    private static List<RunSymptom> Found(Measurement run, double mostUnsealed, bool countsDrift)
+    private static List<RunSymptom> Found(Measurement run, (bool LosesMany, bool Drifts) trend)
     {
         Health health = RecordedHealth.Of(run);
         List<RunSymptom> found = [];
@@ -144,14 +134,15 @@ internal static class Symptoms
 
         if (health.UnverifiedSeals > 0)
             found.Add(new RunSymptom(SymptomKind.UnverifiedSeals, run, health.UnverifiedSeals));
-        if (health.UnsealedShare > mostUnsealed) found.Add(Unsealed(run, health, found));
+        if (health.WorstLoss is null ? PooledLosses.IsSymptom(health, trend.LosesMany) : LossSymptom.IsIn(health))
+            found.Add(LossSymptom.Describe(run, health, found.Find(IsStall)));
         if (health.Overloads is [var largest, ..] && run.ForkedSince is null)
             found.Add(new RunSymptom(SymptomKind.Overload, run, largest.Load) { Cause = largest.Obstacle });
         if (CrashLoops.SymptomOf(run) is { } loop) found.Add(loop);
         if (Harm.CalledOff.IsIn(run)) found.Add(new RunSymptom(SymptomKind.CalledOff, run));
         if (health.Stuck.Count > 0) found.Add(new RunSymptom(SymptomKind.StuckNodes, run) { Nodes = health.Stuck });
         if (health.Behind.Count > 0) found.Add(Behind(run, health, found));
-        if (ScheduleSymptom.Of(run, health, found, countsDrift) is { } late) found.Add(late);
+        if (ScheduleSymptom.Of(run, health, found, trend.Drifts) is { } late) found.Add(late);
         return found;
     }
 
@@ -182,48 +173,11 @@ internal static class Symptoms
     private static Blocker? CauseIn(Measurement run, params StalledStage[] of) =>
         run.Disruptions?.Where(one => of.Contains(one.Of)).MaxBy(one => one.Held)?.Obstacle;
 
-    /// <summary>Full pools are the cause if their drops alone would be a symptom, or are half of the share.</summary>
-    private static RunSymptom Unsealed(Measurement run, Health health, List<RunSymptom> graver)
-    {
-        double share = health.UnsealedShare!.Value;
-        RunSymptom? stall = graver.Find(IsStall);
-        if (stall?.Kind is not SymptomKind.Halt && run.ForkedSince is null && health.Drops is { } drops
-            && drops.Share >= Math.Min(UnsealedOfSet, share / 2))
-            return new RunSymptom(SymptomKind.UnsealedTransactions, run, share) { Cause = drops.Cause };
-
-        bool isExplained = stall is not null && (stall.Kind is SymptomKind.Halt || health.End is not { } end
-            || share - Backlog * Outage.Total(Outage.Union(health.Stalls.Select(one => one.During!.Value)), end).Value
-                / end.TotalSeconds <= UnsealedOfSet);
-        return new RunSymptom(SymptomKind.UnsealedTransactions, run, share)
-        {
-            Cause = isExplained ? stall!.Cause : run.Disruptions?.Where(one => one.Held >= EndedOutages.Shortest
-                && one.Of is StalledStage.Collection or StalledStage.Clients or StalledStage.Execution)
-                .MaxBy(one => one.Held)?.Obstacle ?? health.Overloads.Select(one => one.Obstacle).FirstOrDefault()
-                ?? CommonestLoss(health, share),
-            IsConsequence = isExplained || run.ForkedSince is not null,
-        };
-    }
-
-    /// <summary>Null unless losses are half of the unsealed share.</summary>
-    private static Blocker? CommonestLoss(Health health, double share)
-    {
-        if (health.Fates is not { Losses: [var commonest, ..] } fates || fates.FailedShare < share / 2) return null;
-        StallCause? cause = commonest.Reason switch
-        {
-            LossReason.NotAccepted or LossReason.OverLimit => StallCause.RefusedSubmissions,
-            LossReason.OldReference => StallCause.ExpiredTransactions,
-            LossReason.CollectionNodesStopped => StallCause.LostTransactionPools,
-            LossReason.ConsensusNodesStopped or LossReason.GuaranteeNotReceived => StallCause.LostGuarantees,
-            _ => null,
-        };
-        return cause is { } known ? new Blocker(known, 0, []) : null;
-    }
-
     /// <summary>A lag is a consequence if execution as a whole is late, or if the node is behind a stall.</summary>
     private static RunSymptom Behind(Measurement run, Health health, List<RunSymptom> graver)
     {
-        bool isLate = graver.Exists(one =>
-            IsStall(one) || one.Kind is SymptomKind.UnsealedTransactions or SymptomKind.Overload);
+        bool isLate = graver.Exists(one => IsStall(one) || one.Kind is SymptomKind.Overload
+            || (one.Kind is SymptomKind.UnsealedTransactions && !LossSymptom.IsBrief(health)));
         HashSet<string> blamed =
             [.. graver.Where(IsStall).SelectMany(one => one.Cause?.Nodes ?? [], (_, node) => node.Name)];
         LaggingNode[] own = [.. health.Behind.Where(node =>

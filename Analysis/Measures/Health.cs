@@ -52,6 +52,10 @@ internal sealed record Health
     /// <summary>Null without clients, and in records of releases before 0.11.0.</summary>
     public TransactionFates? Fates { get; init; }
 
+    /// <summary>The two minutes with the largest share of refused and lost transactions; empty if none have ten. Null
+    /// without clients, and in records of releases before 0.12.0.</summary>
+    public LossWindow? WorstLoss { get; init; }
+
     /// <summary>Null if full pools lost no transaction, and in records of releases before 0.8.0.</summary>
     public PoolDrops? Drops { get; init; }
 

@@ -32,6 +32,18 @@ internal readonly record struct Loss(LossReason Reason, long Count)
     public static Fate FateFor(LossReason reason) => reason <= LossReason.ClientGaveUp ? Fate.Refused : Fate.Lost;
 }
 
+/// <summary>The transactions that were submitted in two minutes, and how many were refused or lost.</summary>
+internal readonly record struct LossWindow(int FromSecond, long Failed, long Submitted)
+{
+    public const int Seconds = 120;
+
+    public double Share => Failed == 0 ? 0 : Failed / (double)Submitted;
+
+    public Outage During => new(At(FromSecond), At(FromSecond + Seconds));
+
+    private static SimTime At(int second) => SimTime.Zero + SimDuration.FromSeconds(second);
+}
+
 /// <summary>The endless waits of one latency.</summary>
 /// <param name="Period">Null for the whole run.</param>
 internal readonly record struct EndlessLatency(LatencyKind Kind, Period? Period, EndlessWaits Waits);

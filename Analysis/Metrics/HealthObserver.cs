@@ -134,6 +134,7 @@ internal sealed class HealthObserver : IMeter
                 Load = meters.OfType<LoadObserver>().SingleOrDefault()?.Course(end, losses!.Taken),
                 Drops = losses?.Fates().Drops(),
                 Fates = clients is null ? null : Fates(losses!, clients, periods),
+                WorstLoss = clients is null ? null : losses!.Windows.FindWorst(end),
                 Crashes = [.. crashes.Of(run, hasStalls: kept.Length + repairs.Length > 0)],
                 Keyless = meters.OfType<EpochObserver>().SingleOrDefault()?.Keyless,
                 Stuck = stuck,

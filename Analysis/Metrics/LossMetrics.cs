@@ -31,6 +31,8 @@ internal sealed class LossMetrics(TransactionAccount account)
     /// <summary>The transactions whose call an access node took.</summary>
     public long Taken { get; private set; }
 
+    public LossWindows Windows { get; } = new();
+
     /// <summary>Whether a metric counts refused or lost transactions.</summary>
     public static bool CountsFailures(MetricDefinition metric) => metric == Expired || metric == Dropped
         || metric == Lost || metric == PipelineMetrics.Refused || metric == PipelineMetrics.Unsealed;
@@ -43,8 +45,10 @@ internal sealed class LossMetrics(TransactionAccount account)
 
     public void Count(TransactionRecord record, SimTime now)
     {
+        LossReason? failure = account.WhyFailed(record, now);
+        Windows.Count(record.At, hasFailed: failure is not null);
         if (record.IsSealed) sealedCount++;
-        else if (account.WhyFailed(record, now) is { } reason) byReason[(int)reason]++;
+        else if (failure is { } reason) byReason[(int)reason]++;
         else CountUnderWay(record, now);
 
         if (record.Transaction is null) return;

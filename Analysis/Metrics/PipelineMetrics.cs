@@ -95,7 +95,8 @@ public static class PipelineMetrics
     };
 
     public static readonly MetricDefinition Refused = new("tx-refused", "share",
-        $"Share of transactions that no collection node accepted. {Counted}",
+        "Share of transactions that were [refused](../load.md#lost-transactions): among all of the run, or among "
+        + "those that the latencies cover, whichever is larger.",
         Absolute(Good.Lower, 0.01, OneInHundred), Unfinished.Nothing, 4)
     { Needs = Requirement.Transactions, IsOccasional = true, Label = "share of refused transactions" };
 

@@ -38,6 +38,8 @@ public sealed class TransactionTimes
     private long sealedLate;
     private long unfinished;
     private long refused;
+    private long refusedInRun;
+    private long submittedInRun;
     private long counted;
     private long unsealed;
     private long decided;
@@ -52,7 +54,7 @@ public sealed class TransactionTimes
     internal TransactionTimes(StageLoads loads, TransactionAccount account, bool isOfWarmUp)
     {
         (this.loads, this.account, this.isOfWarmUp) = (loads, account, isOfWarmUp);
-        account.Closed += CountLateSeal;
+        account.Closed += CountClosed;
     }
 
     internal IEnumerable<EndlessLatency> Endless =>
@@ -118,7 +120,10 @@ public sealed class TransactionTimes
         Put(sheet, PipelineMetrics.ToldSealed, toldSealed, LatencyKind.ToldSealed);
         sheet.Put(PipelineMetrics.SealAfterExecution, gap.Quantile(0.5));
         sheet.Put(PipelineMetrics.Unsealed, unfinished / (double)counted);
-        sheet.Put(PipelineMetrics.Refused, refused / (double)counted);
+
+        // The latencies' sample misses the run's first and last refusals, and the whole run dilutes the others.
+        double shareOfRun = refusedInRun == 0 ? 0 : refusedInRun / (double)submittedInRun;
+        sheet.Put(PipelineMetrics.Refused, Math.Max(refused / (double)counted, shareOfRun));
     }
 
     /// <summary>
@@ -175,8 +180,10 @@ public sealed class TransactionTimes
         if (record.IsOverdue || sealedAfter is not null) decided++;
     }
 
-    private void CountLateSeal(TransactionRecord record, SimTime now)
+    private void CountClosed(TransactionRecord record, SimTime now)
     {
+        submittedInRun++;
+        if (record.Refusal is not null || account.FateAt(record, now) is Fate.Refused) refusedInRun++;
         if (record is { IsMeasured: true, IsOverdue: true } && SealedAfter(record, now) is not null) sealedLate++;
     }
 

@@ -143,8 +143,8 @@ public static class FindingCatalogue
         new("unsealed-transactions", "Transactions were not sealed", Warning,
             SymptomFindings.Of(SymptomKind.UnsealedTransactions),
             SymptomFindings.SayUnsealed,
-            "Over 10% of a set's transactions, or 20% of a run's, were refused or not sealed within 2 min. `value` is "
-            + "the largest share."),
+            "Over 10% of a run's transactions were refused or not sealed within 2 min, or over 10% of those of any 2 "
+            + "min, and at least ten, were refused or lost. `value` is the largest share of a whole run."),
         new(DropFindings.Code, "Transactions were dropped", Warning, DropFindings.Of, DropFindings.Say,
             "[Full pools](../load.md#lost-transactions) dropped transactions. `value` is the largest share. "
             + "`lost-transactions` includes them."),

@@ -8,6 +8,8 @@ internal static class LossFindings
 {
     public const string Code = "lost-transactions", Label = "Transactions were refused or lost";
 
+    public const string Gate = "A bound on losses needs both tx-refused and tx-lost.";
+
     public static IEnumerable<Occurrence> Detect(ScenarioResult result)
     {
         ScopedRuns[] losing = [.. result.Samples.Where(sample => sample.Runs.Any(LossText.HasLoss))];
@@ -17,7 +19,8 @@ internal static class LossFindings
     }
 
     public static Prose Say(FindingText text) =>
-        text.InRuns($"{MetricFormatter.Capitalized(LossText.Clause(text.All.SelectMany(one => one.Runs)))},");
+        text.InRuns($"{MetricFormatter.Capitalized(LossText.Clause(text.All.SelectMany(one => one.Runs)))},")
+        + $" {Gate}";
 
     /// <summary>Whether the count of losses includes a finding. Only older records have their drops alone.</summary>
     public static bool Covers(Diagnostic finding, IEnumerable<Diagnostic> all) =>

@@ -72,6 +72,7 @@ internal static class ProblemLabels
         "procedure-overrun" => ["Rates can miss what happened after the procedure's time; write a longer 'within'."],
         "wrong-rules" => ["Only chance kept the nodes with the wrong rules from diverging."],
         UplinkFindings.Code => [UplinkFindings.Consequence],
+        LossFindings.Code => [LossFindings.Gate],
         BeaconKeyFindings.Code => ["With flow-go's default flags, a node without a beacon key cannot restart."],
         _ => [],
     };

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Report;
@@ -15,6 +16,14 @@ internal static class UnsealedText
 
     private static (string Predicate, string Noun) Words(Measurement[] runs)
     {
+        // A small share of the whole run would not say why this is a problem.
+        if (runs is not [] && runs.All(run => run.Health is { } health && LossSymptom.IsBrief(health)))
+        {
+            string worst = MetricFormatter.Percent(runs.Max(run => run.Health!.WorstLoss!.Value.Share)).Text;
+            string inTime = runs.Any(run => run.Health!.LateShare >= Negligible) ? " in time" : "";
+            return ($"were not sealed{inTime} ({worst} in the worst two minutes)", "unsealed transactions");
+        }
+
         if (runs.Any(run => run.Health?.LateShare is null)) return ("were not sealed in time", "unsealed transactions");
         if (runs.All(run => run.Health!.LateShare < Negligible)) return ("were not sealed", "unsealed transactions");
         if (runs.All(run => run.Health!.UnsealedShare - run.Health.LateShare < Negligible))

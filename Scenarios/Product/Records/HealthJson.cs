@@ -13,7 +13,8 @@ internal static class HealthJson
         Drift = "drift", Error = "scheduleError", Awaited = "awaited", Actions = "unsealedActions_ns",
         Repairs = "repairs_ns", RealTime = "realTimeBlocks_ns", Late = "lateShare", Crashes = "crashes",
         Keyless = "keyless", Overloads = "overloads", Load = "load", Drops = "drops",
-        ErrorSeconds = "scheduleError_s", Clocks = "wrongClocks", Fates = "fates", Held = "heldRollouts";
+        ErrorSeconds = "scheduleError_s", Clocks = "wrongClocks", Fates = "fates", Held = "heldRollouts",
+        WorstLoss = "worstLoss";
 
     public static JsonObject? Of(Health? health)
     {
@@ -36,6 +37,8 @@ internal static class HealthJson
             (Drops, health.Drops is not { } drops ? null
                 : new JsonArray(drops.Submitted, drops.ByTransactionPools, drops.ByGuaranteePools)),
             (Fates, health.Fates is { } fates ? FatesJson.Write(fates) : null),
+            (WorstLoss, health.WorstLoss is not { } loss ? null
+                : new JsonArray(loss.FromSecond, loss.Failed, loss.Submitted)),
             (Stuck, Rows(health.Stuck, name => name)),
             (Behind, Rows(health.Behind, node => new JsonArray(node.Name, node.Blocks, node.IsWithRole))),
             (Held, Rows(health.HeldRollouts, one => new JsonArray(one.Image, one.Restarted, one.Planned, one.IsOver))),
@@ -81,6 +84,8 @@ internal static class HealthJson
                 ? new PoolDrops(all, transactions, guaranteed)
                 : null,
             Fates = Member(Fates) is { } fates ? FatesJson.Read(fates) : null,
+            WorstLoss = Member(WorstLoss) is not { } loss ? null
+                : new LossWindow(loss[0].GetInt32(), loss[1].GetInt64(), loss[2].GetInt64()),
             Stuck = List(Stuck, name => string.Intern(name.GetString()!)),
             Behind = List(Behind, row =>
                 new LaggingNode(string.Intern(row[0].GetString()!), row[1].GetInt64(), row[2].GetBoolean())),

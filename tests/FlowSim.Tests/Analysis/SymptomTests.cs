@@ -61,7 +61,7 @@ public sealed class SymptomTests
     [TestCase(new[] { 0.13, 0.02, 0.03 }, 0)]
     [TestCase(new[] { 0.21, 0, 0 }, 1)]
     [TestCase(new[] { 0.13, 0.15, 0.05 }, 2)]
-    public void Unsealed_transactions_count_from_10_percent_of_a_set_or_20_of_a_run(double[] shares, int runs) =>
+    public void Older_records_count_from_10_percent_of_a_set_or_20_of_a_run(double[] shares, int runs) =>
         Assert.That(Symptoms.Of([.. shares.Select(share => With(new Health { UnsealedShare = share }))])
             .Sum(one => one.Each.Count), Is.EqualTo(runs));
 
@@ -178,6 +178,7 @@ public sealed class SymptomTests
             Fallback = new Bounded(5, Bound.AtLeast),
             UnsealedShare = 0.25,
             LateShare = 0.125,
+            WorstLoss = new(30, 12, 200),
             Repairs = [new(At(6), At(7)), new(At(8), null)],
             RealTimeBlocks = new(At(9), At(10), At(11)),
             Crashes = [new("execution-002", CrashCause.Bug, 3)],

@@ -90,7 +90,7 @@ public sealed class ExpectedSymptomsTests
         };
     }
 
-    /// <summary>A share of 15% of unsealed transactions is a symptom only if the set's mean exceeds 10%.</summary>
+    /// <summary>In older records, 15% of unsealed transactions count only if the set's mean exceeds 10%.</summary>
     [TestCase(0.15, false)]
     [TestCase(0, true)]
     public void A_run_is_judged_with_its_set_as_in_the_tables(double other, bool isMet)

@@ -71,7 +71,7 @@ public sealed class TourAnswerTests
             """), Does.Contain($"Answer {opening}"));
 
     [TestCase(1000, "With every set but guarantee-limit=1000,")]
-    [TestCase(12, "With guarantee-limit=1, guarantee-limit=2,")]
+    [TestCase(12, "guarantee-limit=3 and 2 others, up to 52 of")]
     public void Only_a_set_that_loses_no_transactions_is_the_exception(int limit, string named) => Assert.That(
         Printed(SomeStudy.Text("strategies: hcu, rollout: { roles: execution-and-verification }",
             $"sweep: {{ guarantee-limit: [1, 2, 3, 4, 5, {limit}] }}", "seeds: 1..3",

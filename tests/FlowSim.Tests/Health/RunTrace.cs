@@ -66,6 +66,8 @@ internal sealed class RunTrace(RunSpec spec) : IProbe
 
     public Dictionary<ulong, double> SealedForClient { get; } = [];
 
+    public HashSet<ulong> Refused { get; } = [];
+
     /// <summary>The periods in which a node was down, if it came back.</summary>
     public List<(int Node, Period Down, StopCause Cause)> Restarts { get; } = [];
 
@@ -129,6 +131,9 @@ internal sealed class RunTrace(RunSpec spec) : IProbe
                 break;
             case Notice.StatusChanged { Status: TransactionStatus.Sealed } status:
                 SealedForClient.TryAdd(status.TransactionId.Value, at);
+                break;
+            case Notice.StatusChanged { Status: TransactionStatus.Refused } status:
+                Refused.Add(status.TransactionId.Value);
                 break;
             default:
                 OnIncident(at, node, entry.Notice);

@@ -19,7 +19,7 @@ internal sealed class TraceJudge
     private static readonly Band LastStall = new(15, 75);
 
     /// <summary>The share of transactions that are not sealed within <see cref="Patience"/>.</summary>
-    private static readonly Band Unsealed = new(0.07, 0.12), UnsealedInOneRun = new(0.07, 0.22);
+    private static readonly Band Unsealed = new(0.07, 0.12);
 
     /// <summary>Blocks by which a node ends behind.</summary>
     private static readonly Band Lag = new(20, 110);
@@ -179,8 +179,16 @@ internal sealed class TraceJudge
             Missing(trace.SealedForClient, InFlight) / Older(InFlight).Count());
         bool isPlanned = Plan.Most > Patience / 2;
         SymptomKind[] causes = [.. Stalls, SymptomKind.CollectionStall];
-        Rate(SymptomKind.UnsealedTransactions, hasShortenedWaits || most > Unsealed.Healthy,
-            !isPlanned && least > Unsealed.Broken, causes, needsAllRuns: least <= UnsealedInOneRun.Broken);
+        Rate(SymptomKind.UnsealedTransactions, hasShortenedWaits || most > Unsealed.Healthy || calls.Any(BeginsLoss),
+            !isPlanned && least > Unsealed.Broken, causes);
+
+        bool BeginsLoss((ulong Id, double At) first)
+        {
+            (ulong Id, double At)[] window = [.. calls.Where(call => call.At >= first.At && call.At < first.At + 120)];
+            int failed = window.Count(call => !trace.SealedOnChain.ContainsKey(call.Id)
+                && (call.At + InFlight <= trace.End || trace.Refused.Contains(call.Id)));
+            return failed >= 10 && failed > Unsealed.Healthy * window.Length;
+        }
 
         IEnumerable<(ulong Id, double At)> Older(double age) => calls.Where(call => call.At + age <= trace.End);
 

@@ -1,0 +1,153 @@
+using FlowSim.Tests.Scenarios;
+using static System.FormattableString;
+using static FlowSim.Tests.Generated.LoadedNetwork;
+
+namespace FlowSim.Tests.Generated;
+
+/// <summary>The same loss fails the same gate. <c>FLOWSIM_GATES</c> sets the number of generated harms.</summary>
+public sealed class LossGateTests
+{
+    private const string NoSymptoms = "expect: [ { metric: symptoms, max: 0, set: own } ]", Own = "{ name: own }";
+    private const string Network = "nodes: { consensus: 4, collection: 2, execution: 2, verification: 3, access: 1 }";
+    private const string Quick = "processing: { execute-transaction: 1ms }";
+
+    private static IEnumerable<int> Seeds => Enumerable.Range(0,
+        Environment.GetEnvironmentVariable("FLOWSIM_GATES") is { } count
+            ? int.Parse(count, CultureInfo.InvariantCulture)
+            : Sizes.Of(4, full: 24));
+
+    /// <remarks>One transaction is submitted in each second, and those of one period fail.</remarks>
+    [TestCase(600, 0, 13, 13, 120)]
+    [TestCase(600, 300, 313, 13, 120)]
+    [TestCase(600, 587, 600, 13, 120)]
+    [TestCase(600, 100, 400, 120, 120)]
+    [TestCase(600, 300, 310, 10, 120)]
+    [TestCase(600, 300, 309, 0, 0)]
+    [TestCase(90, 70, 90, 20, 90)]
+    public void The_worst_window_is_as_long_wherever_it_lies(int end, int from, int until, int failed, int submitted)
+    {
+        LossWindows windows = new();
+        foreach (int second in Enumerable.Range(0, end).Reverse())
+            windows.Count(At(second), hasFailed: second >= from && second < until);
+        LossWindow worst = windows.FindWorst(At(end));
+        Assert.That((worst.Failed, worst.Submitted), Is.EqualTo(((long)failed, (long)submitted)));
+
+        static SimTime At(int second) => SimTime.Zero + SimDuration.FromSeconds(second);
+    }
+
+    [TestCase(12, 0.1, false)]
+    [TestCase(13, 0.01, true)]
+    [TestCase(0, 0.11, true)]
+    public void Either_share_is_a_symptom_whatever_the_other_runs(int failedOf120, double ofRun, bool isSymptom)
+    {
+        Measurement healthy = Measured("duration: 50s");
+        Measurement run = With(ofRun, failedOf120);
+        foreach (Measurement[] set in (Measurement[][])[[run], [run, healthy, healthy], [run, With(0.9, 100)]])
+            Assert.That(Symptoms.InSet(run with { SetTrend = Symptoms.TrendOf(set) }).Any(), Is.EqualTo(isSymptom));
+
+        Measurement With(double unsealed, int failed) => healthy with
+        {
+            Health = healthy.Health! with { UnsealedShare = unsealed, WorstLoss = new(0, failed, 120) },
+        };
+    }
+
+    [Test, Long]
+    public void A_rollout_that_a_deciding_latency_lengthens_still_fails()
+    {
+        using Tiny tiny = new(Script("decides: [tx-seal-p99]", $"sets: [ {Own} ]", Rollout(from: 30, downtime: 30)));
+        Assert.That(tiny.AsTyped("run").Code, Is.EqualTo(ExitCode.ExpectationMissed));
+        RunSymptom symptom = tiny.LastResult!.Samples[0].Symptoms.Single().Worst;
+        Assert.That(symptom.Size!.Value.Value, Is.InRange(0.01, 0.1));
+        Assert.That(symptom.Cause!.Cause, Is.EqualTo(StallCause.RefusedSubmissions));
+        Assert.That(tiny.LastResult.Findings.Single(one => one.Code is "unsealed-transactions").Message,
+            Does.Match(@"\(\d\d% in the worst two minutes\)"));
+    }
+
+    [Test, Long]
+    public void A_release_that_is_lengthened_to_judge_its_schedule_still_fails()
+    {
+        using Tiny tiny = new(Script($"sets: [ {Own} ]", "upgrade: { images: [ { name: old, version: 0.42.0 }, "
+            + "{ name: new, version: 0.42.1, parameters: { hotstuff-min-timeout: 1100ms } } ], "
+            + "operators: { downtime: 15s }, rollouts: [ { image: new, of: { role: collection }, from: 30s }, "
+            + "{ image: new, of: { role: consensus, count: 1 }, from: 60s } ] }"));
+        Assert.That(tiny.AsTyped("run").Code, Is.EqualTo(ExitCode.ExpectationMissed));
+        Assert.That(LossSymptom.IsBrief(tiny.LastResult!.Samples[0].Runs[0].Health!));
+    }
+
+    [Test, Long]
+    public void Other_cached_seeds_change_no_exit_code()
+    {
+        using Tiny tiny = new(Text(Quick, Load("rate: 1.6"), "seeds: 1..8", "duration: 3m", $"sets: [ {Own} ]",
+            "faults: [ { crash: { role: collection }, during: 60s..70s } ]", NoSymptoms));
+        int[] alone = [.. Enumerable.Range(1, 8).Select(CodeOf)];
+        Assert.That(alone.Distinct(), Is.EquivalentTo([ExitCode.Ok, ExitCode.ExpectationMissed]));
+        Assert.That(Enumerable.Range(1, 8).Select(CodeOf), Is.EqualTo(alone));
+
+        int CodeOf(int seed) => tiny.AsTyped("run", "--seed", Invariant($"{seed}")).Code;
+    }
+
+    [TestCaseSource(nameof(Seeds)), Long]
+    public void No_longer_run_deciding_metric_or_other_set_removes_the_symptom(int seed)
+    {
+        Random random = new(seed);
+        int from = random.Next(1, 90), length = random.Next(18, 50);
+        string fault = seed % 4 == 1 ? "crash: { role: collection }"
+            : "partition: [ { role: access }, { role: collection } ]";
+        bool isRollout = seed % 2 == 0;
+        string harm = isRollout ? Rollout(from, length)
+            : Invariant($"faults: [ {{ {fault}, during: {from}s..{from + length}s }} ]");
+        string later = isRollout ? "upgrade.rollouts.from: 6m" : "faults: []";
+        string[] keys = [harm, Invariant($"seeds: [{seed + 1}]"), $"sets: [ {Own} ]", isRollout ? "" : "duration: 3m"];
+
+        double shortest = WorstShare(Script(keys));
+        Assert.That(shortest, Is.GreaterThan(LossSymptom.LargestShare), Script(keys));
+        string[] edits = ["duration: 8m", "decides: [tx-seal-p99]", $"sets: [ {Own}, {{ name: other, {later} }} ]"];
+        foreach (string yaml in edits.Select(edit => Script([edit, .. keys])))
+            Assert.That(WorstShare(yaml), Is.AtLeast(shortest), yaml);
+
+        static double WorstShare(string yaml)
+        {
+            ScenarioResult result = Simulate.Yaml(yaml).Scenarios.Single();
+            ScopedRuns own = result.SamplesOf("own").Single();
+            Assert.That(own.Symptoms.Select(one => one.Kind), Has.Member(SymptomKind.UnsealedTransactions), yaml);
+            return own.Runs[0].Health!.WorstLoss!.Value.Share;
+        }
+    }
+
+    [TestCase("2s..12s"), TestCase("122s..145s"), Long]
+    public void A_refusal_in_the_first_or_last_seconds_misses_a_bound_of_0(string during)
+    {
+        using Tiny tiny = new(Text(CutOff(during), "warmup-views: 40", "expect: [ { metric: tx-refused, max: 0 } ]"));
+        (int code, string output, _) = tiny.AsTyped("run");
+        Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
+        Assert.That(output, Does.Contain(LossFindings.Gate));
+        Measurement run = tiny.LastResult!.Samples[0].Runs[0];
+        Assert.That(run["tx-refused"], Is.EqualTo(run.Health!.Fates!.FailedShare).And.Positive);
+        Assert.That(run["tx-lost"], Is.Zero);
+        Assert.That(tiny.LastResult.Findings.Single(one => one.Code is LossFindings.Code).Message,
+            Does.Contain("tx-refused").And.Contain("tx-lost"));
+    }
+
+    /// <remarks>Here all unfinished transactions are refused, and <c>tx-unfinished</c> has the latencies' sample.
+    /// </remarks>
+    [Test, Long]
+    public void The_whole_run_does_not_dilute_the_share_of_refusals()
+    {
+        Measurement run = Measured(CutOff("70s..90s"));
+        Assert.That(run["tx-refused"],
+            Is.AtLeast(run["tx-unfinished"]).And.GreaterThan(run.Health!.Fates!.FailedShare));
+    }
+
+    private static string CutOff(string during) =>
+        $"faults: [ {{ partition: [ {{ role: access }}, {{ role: collection }} ], during: {during} }} ]";
+
+    private static string Rollout(int from, int downtime) =>
+        "upgrade: { images: [ { name: old, version: 0.42.0 }, { name: new, version: 0.42.1 } ], "
+        + Invariant($"operators: {{ downtime: {downtime}s }}, ")
+        + Invariant($"rollouts: [ {{ image: new, of: {{ role: collection }}, from: {from}s }} ] }}");
+
+    /// <summary>Without a duration of its own, the planner chooses the length.</summary>
+    private static string Script(params string[] keys) =>
+        Text([.. keys.Where(key => key is not ""), Network, Quick, Load("rate: 1.6"), NoSymptoms])
+            .Replace("\n    duration: 150s", "");
+}
