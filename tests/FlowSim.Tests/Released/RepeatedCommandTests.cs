@@ -42,6 +42,8 @@ public sealed class RepeatedCommandTests(string commit)
         ],
         // In a long halt of sealing, access nodes refuse transactions with an expired reference block at once.
         "d061462e" => ["chances.csv", "chances/chances/runs.csv"],
+        // The worst two minutes of its dropped transactions are a symptom.
+        "b8afbf61" => ["pools"],
         _ => [],
     };
 
