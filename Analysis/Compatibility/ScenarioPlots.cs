@@ -4,7 +4,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-// Released API, replaced by SchedulePlots and DistributionPlot.
+// Released API, replaced by TimePlot and DistributionPlot.
 /// <summary>A scenario's line plots.</summary>
 public static class ScenarioPlots
 {

@@ -66,6 +66,15 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
         }
     }
 
+    /// <summary>The verdicts on a study's limits, for a result that has no scenario file.</summary>
+    internal static IEnumerable<BoundResult> OfLimits(JudgedStudy judged) =>
+        from entry in (judged.Shortlist?.Limits ?? []).Index()
+        from there in judged.Worlds
+        from set in there.Judged.Study.Sets
+        where entry.Item.Judges(set, there.Name)
+        let check = BoundJudge.OfLimits.Judge(entry.Item, set, new RunsThere(there.Name, there.Judged.Runs))
+        select new BoundResult(BoundKey.Limits, entry.Index) { Check = check };
+
     /// <summary>The same result with other names for its sets.</summary>
     internal BoundResult Labelled(Func<string, string> label) => this with
     {

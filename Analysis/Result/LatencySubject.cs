@@ -31,11 +31,12 @@ internal static class LatencySubject
     public static string[] Latencies(ScenarioResult result)
     {
         if (Deciding(result) is [_, ..] named) return named;
-        bool isOfBlocks = ChangesOnlyProcessing(result);
+        bool isOfBlocks = ChangesOnlyProcessing(result), isUndisturbed = SamplePeriods.AreWholeRuns(result);
         return [.. (!isOfBlocks && OfClients.Any(IsMeasured) ? OfClients : OfBlocks).Where(IsMeasured)];
 
         bool IsMeasured(string latency) => result.Samples.SelectMany(sample => sample.Runs)
-            .Any(run => run.Periods?.Values.Any(one => one.Name.StartsWith(latency, StringComparison.Ordinal)) is true);
+            .Any(run => isUndisturbed ? run[latency] is not null
+                : run.Periods?.Values.Any(one => one.Name.StartsWith(latency, StringComparison.Ordinal)) is true);
     }
 
     /// <summary>The latencies that show a release's impact. Under cruise control, longer processing times can lower the

@@ -17,6 +17,10 @@ internal sealed record LowestCell(MetricEstimate Cell, bool IsHighest, int Ties,
     /// <summary>The result with the own cell as its baseline; null unless a mere corner of the grid is that.</summary>
     public ScenarioResult? VersusOwn { get; init; }
 
+    /// <summary>A result with the baseline that its Answer has.</summary>
+    public static ScenarioResult AsAnswered(ScenarioResult result) =>
+        result.Subject is AnswerSubject.Metrics ? result.Lowest?.VersusOwn ?? result : result;
+
     /// <summary>Null if the cells are few, all have one value, or none has an uncensored one.</summary>
     /// <param name="first">The file's first set. The user has chosen any other baseline.</param>
     public static LowestCell? Of(ScenarioResult result, JudgedStudy judged, Lazy<string?>? ownCell, string first)

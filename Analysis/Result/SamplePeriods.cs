@@ -68,6 +68,10 @@ internal sealed record SamplePeriods(string Set, string Condition)
             .Where(one => one.IsDisturbed && result.Conditions.Contains(one.Condition)),
     ];
 
+    /// <summary>Whether all runs are known to be undisturbed, so that every period has the whole run's value.</summary>
+    public static bool AreWholeRuns(ScenarioResult result) => result.Samples.Count > 0
+        && result.Samples.All(sample => sample.Runs.All(run => run.Periods is { IsDisturbed: false }));
+
     /// <summary>Null if the set has no runs under the condition.</summary>
     public static SamplePeriods? Of(ScenarioResult result, string set, string condition) => result.SamplesOf(set)
         .Select(sample => Of(result, sample))

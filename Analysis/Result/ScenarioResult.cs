@@ -296,6 +296,9 @@ public sealed record ScenarioResult
 
     internal LowestCell? Lowest { get; init; }
 
+    /// <summary>The sets as the scenario lists them; null unless another one has become the baseline.</summary>
+    internal IReadOnlyList<string>? WrittenOrder { get; init; }
+
     internal ParameterSweep? Sweep { get; init; }
 
     /// <summary>What explains the finality latency, if the speed of the network varies.</summary>
@@ -377,9 +380,13 @@ public sealed record ScenarioResult
     internal IEnumerable<ScopedRuns> SamplesOf(string set) => BySet.Find(Samples, set);
 
     /// <summary>A metric with the label that it has in this result's prose.</summary>
-    internal MetricDefinition Labelled(string metric) => Divergence is null
-        ? MetricCatalogue.Named(metric)
-        : ExposureMetrics.Per(Divergence.CountedPer, MetricCatalogue.Named(metric));
+    internal MetricDefinition Labelled(string metric)
+    {
+        MetricDefinition known = MetricCatalogue.Named(metric);
+        if (PeriodMetrics.Find(metric) is { } part && SamplePeriods.AreWholeRuns(this))
+            return known with { Label = $"{part.Latency.Called} over the whole run" };
+        return Divergence is null ? known : ExposureMetrics.Per(Divergence.CountedPer, known);
+    }
 
     private static ListIndex<string, string> ByName { get; } = new(name => name);
 

@@ -8,6 +8,9 @@ namespace FlowSim.Analysis.Result;
 /// <summary>Turns the verdicts on parameter sets into estimates, a decision and drawbacks.</summary>
 public static class SetEvaluation
 {
+    /// <summary>The time to judge sets grows with the square of their number.</summary>
+    private const int MostRejudged = 30;
+
     /// <summary>A study's result, without the fields that only the scenario file can supply.</summary>
     /// <param name="judged">The sets in the base case and under the conditions.</param>
     /// <param name="named">Metrics to include besides the primary and headline ones.</param>
@@ -24,6 +27,8 @@ public static class SetEvaluation
             PlannedRuns = RunsOf(judged),
             Sets = judged.Study.Sets,
             Problems = [.. Overloads(judged)],
+            // Sizes have no decision, so only these tell which of them meet the limits.
+            Bounds = judged.Committees is [] ? [] : [.. BoundResult.OfLimits(judged)],
             Samples = [.. judged.Worlds.SelectMany((there, i) =>
                 ScopedRuns.Of(there.Judged.Runs, i == 0 ? null : there.Name))],
         };
@@ -140,15 +145,31 @@ public static class SetEvaluation
         // Secondary metrics are tested only against the first set, so judge the leaders again.
         string[] leaders = [.. ((string?[])[baseline, decision.Leader, decision.Reference]).OfType<string>()
             .Union([.. decision.Winners, .. decision.Contenders, decision.Standing.Candidate ?? baseline])];
-        JudgedThere[] few = [.. worlds.Where(there => there.Judged.IndexOf(baseline) >= 0)
-            .Select(there => there with { Judged = there.Judged.Among(leaders) })];
+        JudgedThere[] few = Rejudged(leaders), all = sets.Length <= MostRejudged ? Rejudged(sets) : [];
         return result with
         {
             Sets = sets,
+            WrittenOrder = result.Sets,
+            Estimates = [.. result.Estimates.Select(one => one with { VersusBaseline = Change(one) })],
             Decision = decision,
             Contrasts = [.. ContrastsOf(judged.WithDefaultMetric(), [decision.Ranking[0].Set], sets)],
             Drawbacks = [.. DrawbacksOf(few, decision)],
         };
+
+        JudgedThere[] Rejudged(string[] some) => [.. worlds.Where(there => there.Judged.IndexOf(baseline) >= 0)
+            .Select(there => there with { Judged = there.Judged.Among(some) })];
+
+        // A primary metric has the decision's verdict, and a leader's other metrics that of its drawbacks.
+        Contrast? Change(MetricEstimate one) =>
+            Among(worlds, one) is { IsPrimary: true } primary ? primary : Among(few, one) ?? Among(all, one);
+
+        Contrast? Among(IEnumerable<JudgedThere> some, MetricEstimate one) => (
+            from there in some
+            where there.Name == one.Condition
+            let metric = there.Judged.Find(MetricCatalogue.Named(one.Metric))
+            where metric is not null
+            select Contrast.Of(there, metric, there.Judged.IndexOf(one.Set), there.Judged.IndexOf(baseline)))
+            .FirstOrDefault();
     }
 
     /// <summary>Every set against the baseline, and the leaders against all others, in the primary metrics.</summary>

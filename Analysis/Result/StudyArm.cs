@@ -43,6 +43,11 @@ public sealed record FactorLevel(string Factor, string Text, double? Value)
     /// <summary>The value in its base unit, also for the inputs that data files have only as text.</summary>
     internal double? Number { get; init; }
 
+    /// <summary>Its place among the other levels; null for a word.</summary>
+    internal double? Position => Shown.Value ?? Number;
+
+    internal bool IsNumber => Position is not null;
+
     /// <summary>Whether it is of the network, the faults, the Byzantine nodes or the outages.</summary>
     internal bool IsOfSurroundings { get; init; }
 

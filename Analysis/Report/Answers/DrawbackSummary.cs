@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 /// blocks. The details have every drawback.</summary>
 internal sealed class DrawbackSummary(ScenarioResult result)
 {
-    private const int MostLeaders = 3, MostNamedMetrics = 2;
+    private const int MostLeaders = 3, MostNamedMetrics = 2, MostQuoted = 3;
 
     /// <summary>These describe how the protocol works, and not what it costs clients or operators. With cruise
     /// control, they often move against the latency.</summary>
@@ -36,9 +36,19 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         return Lists(leaders.SelectMany(set => costs[set]));
     }
 
-    /// <summary>The costs of the last swept value that meets the limits; null without any.</summary>
-    public Prose? AtThreshold(string set) => Lists(PeriodCosts.Of(result).Concat(result.Sweep!.Costs)
-        .Where(one => one.Contrast.Set == set && IsAtThreshold(one) && IsCost(one)));
+    /// <summary>Every drawback of the last swept value that meets the limits, as a reader takes that value for
+    /// permitted. Null without any.</summary>
+    public Prose? AtThreshold(string set)
+    {
+        Drawback[] all = [.. PeriodCosts.Of(result).Concat(result.Sweep!.Costs)
+            .Where(one => one.Contrast.Set == set && IsAtThreshold(one) && one.Kind is not DrawbackKind.LargeChange)];
+        Drawback[] losses = [.. Losses(all).OrderBy(one => IsMechanism(one.Contrast.Metric))];
+        IEnumerable<Prose> further = losses.Skip(MostQuoted)
+            .GroupBy(one => one.Kind is DrawbackKind.Worse ? "worse" : ContrastText.Word(one.Contrast))
+            .Select(same => (Prose)$"also {same.Key} in {Strings.Joined(Titles(same), "and")}");
+        Prose[] items = [.. losses.Take(MostQuoted).Select(Loss), .. further, .. BesideLosses(all)];
+        return items is [] ? null : List($"Against {names.Set(set)}", items);
+    }
 
     /// <summary>Sets with the same drawbacks share a list. Null without any.</summary>
     public Prose? Lists(IEnumerable<Drawback> drawbacks)
@@ -95,15 +105,26 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         return gain.Reference == loss.Set || (gain.IsMixed && gain.Set == loss.Set);
     }
 
-    private IEnumerable<Prose> Items(Drawback[] own)
-    {
-        Drawback[] losses = [.. own.Where(one => one.Kind is DrawbackKind.Worse or DrawbackKind.NotSignificant)
+    /// <summary>One for each metric, the gravest first.</summary>
+    private Drawback[] Losses(Drawback[] own) =>
+    [
+        .. own.Where(one => one.Kind is DrawbackKind.Worse or DrawbackKind.NotSignificant)
             .OrderBy(one => (!IsDeciding(one), one.Kind, !one.IsOffSchedule, !one.IsSerious))
             .ThenBy(one => one.Contrast.Reference != result.Sets[0])
-            .DistinctBy(one => PeriodMetrics.Plain(one.Contrast.Metric))];
+            .DistinctBy(one => PeriodMetrics.Plain(one.Contrast.Metric)),
+    ];
+
+    private IEnumerable<Prose> Items(Drawback[] own)
+    {
+        Drawback[] losses = Losses(own);
         if (losses is [var gravest, ..]) yield return Loss(gravest);
         if (losses.Skip(1).Where(one => one.Kind is DrawbackKind.Worse).ToArray() is [_, ..] others)
             yield return $"also worse in {Metrics(others)}";
+        foreach (Prose item in BesideLosses(own)) yield return item;
+    }
+
+    private IEnumerable<Prose> BesideLosses(Drawback[] own)
+    {
         if (Array.FindAll(own, one => one.Kind is DrawbackKind.RareHarm) is [_, ..] rare)
             yield return $"rare runs are worse in {Metrics(rare)}";
         if (Array.Find(own, one => one.Kind is DrawbackKind.MoreBlocks) is { } blocks)
@@ -130,11 +151,13 @@ internal sealed class DrawbackSummary(ScenarioResult result)
 
     private string Metrics(Drawback[] some)
     {
-        string[] titles = [.. some.Select(one => one.Contrast).DistinctBy(loss => loss.Metric)
-            .Select(loss => BlockTitle.Of(result, loss.Metric, loss.Condition))];
+        string[] titles = Titles(some);
         if (titles.Length <= MostNamedMetrics) return Strings.Joined(titles, "and");
         return $"{titles[0]} and {Strings.Count(titles.Length - 1, "more metric")}";
     }
+
+    private string[] Titles(IEnumerable<Drawback> some) => [.. some.Select(one => one.Contrast)
+        .DistinctBy(loss => loss.Metric).Select(loss => BlockTitle.Of(result, loss.Metric, loss.Condition))];
 
     private string Than(Contrast cost) =>
         cost.Reference == result.Estimates[0].Set ? "" : $" than with {names.Set(cost.Reference)}";

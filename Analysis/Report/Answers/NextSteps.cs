@@ -27,7 +27,7 @@ internal static class NextSteps
         }
         else if (result is { Kind: StudyKind.Comparison, Decision.Gains: [var gain, ..] }
             && gain is { IsOfMostRuns: true, IsMeanUnknown: false }
-            && !InconclusiveText.IsLeaderCensored(result, result.Decision))
+            && !NoVerdict.IsOnlyBound(result, result.Decision, gain.Set))
         {
             string seeds = Invariant($" --seeds {SequentialTest.FewestForMean}");
             yield return new LabelledLine("compare means", Command("run", result.Scenario, seeds));
@@ -57,7 +57,7 @@ internal static class NextSteps
     private static (Contrast Told, int? Seeds)? Forecast(ScenarioResult result)
     {
         if (result.Decision is not { Forecast.Telling: { } told } decision || !CanCompare(result)) return null;
-        if (InconclusiveText.Obstacle(result, decision) is not null) return null;
+        if (NoVerdict.Obstacle(result, decision) is not null) return null;
         // So few runs cannot give any verdict, and are no basis for saying that none will.
         if (result.Seeds < decision.FewestSeeds) return (told, Math.Max(told.SeedsToDecide ?? 0, decision.FewestSeeds));
         return (told, told.SeedsToDecide);
@@ -71,7 +71,7 @@ internal static class NextSteps
 
     private static string WhyNoSeeds(Contrast told)
     {
-        if (told.IsAboutMargin) return InconclusiveText.AboutMargin;
+        if (told.IsAboutMargin) return NoVerdictText.AboutMargin;
         return told.IsOpenAndCensored ? "censored runs hide the size of the change"
             : Invariant($"a verdict would take over {SeedsNeeded.Most}");
     }

@@ -29,7 +29,7 @@ internal static class RankedSweep
     {
         Claims claims = new(Topic.Study);
         if (ranked.Committees is { } sizes)
-            return claims with { Provisos = [("limits", new SizeVerdicts(ranked, sizes).Advice())] };
+            return claims with { Provisos = [("limits", CurveText.SizeAdvice(ranked, sizes))] };
         if (ranked.Arms.Count > 0 || LoadText.Leads(ranked)) return claims;
         return claims with
         {

@@ -80,7 +80,8 @@ public sealed record Statement(string Answer)
     internal IEnumerable<AnswerClaim> Of(params ClaimRank[] ranks) => Claims.Where(one => ranks.Contains(one.Rank));
 
     internal string[] At(params ClaimRank[] ranks) =>
-        [.. Of(ranks).Select(one => AnswerLines.InOneLine(one.Sentence))];
+        [.. Of(ranks).OrderBy(one => (one.Rank is not ClaimRank.Symptom, one.Place is not ClaimPlace.Opening))
+            .Select(one => AnswerLines.InOneLine(one.Sentence))];
 
     /// <summary>The claims with other sentences for some ranks. The new ones get the first rank.</summary>
     private AnswerClaim[] Replaced(IEnumerable<string> sentences, params ClaimRank[] ranks) =>

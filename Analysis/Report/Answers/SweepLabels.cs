@@ -82,6 +82,24 @@ internal static class SweepLabels
         return $"from {WithFactor(start, $"{start.Shown.Text} to {Brief(end)}")}";
     }
 
+    /// <summary>Some levels of a line, with neighbouring numbers as a range: <c>from 1 up to 3 and at 5</c>.</summary>
+    public static string Ranges(IEnumerable<(FactorLevel Level, bool IsNamed)> line)
+    {
+        List<List<FactorLevel>> ranges = [[]];
+        foreach ((FactorLevel level, bool isNamed) in line)
+        {
+            if (!isNamed || !level.IsNumber || ranges[^1] is [{ IsNumber: false }]) ranges.Add([]);
+            if (isNamed) ranges[^1].Add(level);
+        }
+
+        ranges.RemoveAll(range => range is []);
+        if (ranges.All(range => range is [_]))
+            return $"at {Strings.Joined(ranges.Select(one => Brief(one[0])), "and")}";
+        return Strings.Joined(ranges.Select(range => range is [var first, .., var last]
+            ? $"from {Brief(first)} {(last.Position < first.Position ? "down" : "up")} to {Brief(last)}"
+            : $"at {Brief(range[0])}"), "and");
+    }
+
     /// <summary>What one written level simulated in some sets. If that differs, the written share is its bound.
     /// </summary>
     public static string Common(IEnumerable<FactorLevel> same) =>

@@ -33,6 +33,7 @@ internal static class TopicCatalogue
             ImpactText.Of(result),
             LoadText.Of(result),
             study,
+            SweepOpening.Of(own ?? result),
             LowestCellText.Of(result),
             CurveText.OfStudy(result),
             SlownessText.Of(result),

@@ -38,7 +38,7 @@ internal sealed class BlockChoice(ScenarioResult result)
     /// <summary>Those of Results, their other periods, and the metrics with a bound or a cost.</summary>
     public BlockSubject[] OfDetails()
     {
-        IEnumerable<Drawback> drawbacks = (result.Lowest?.VersusOwn ?? result).Drawbacks;
+        IEnumerable<Drawback> drawbacks = result.Drawbacks;
         IEnumerable<BlockSubject> all =
         [
             .. OfResults(),

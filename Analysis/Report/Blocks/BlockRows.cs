@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
@@ -11,7 +12,12 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
 {
     public const string Unmeasured = "-", NotReached = "not reached", NeverSettles = "unsettled";
 
+    public const string LimitMet = "meets limit", LimitBroken = "breaks limit", LimitOpen = "may break limit";
+
     private readonly ResultCells cells = new(result);
+
+    private readonly ILookup<EstimateKey, BoundResult> limits = result.Bounds.Where(one => one.Key is BoundKey.Limits)
+        .ToLookup(one => new EstimateKey(one.Metric, one.Set, one.Condition));
 
     /// <summary>The rows of one block, and the margin of their changes. These share one unit, so that each can be
     /// compared with the margin.</summary>
@@ -20,6 +26,9 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         BlockRow[] rows = [.. places.Select(place => WithValue(place.Label, place.Key))];
         if (result.Sets.Count == 1) return (Array.ConvertAll(rows, VersusBaseCase), "");
 
+        if (Array.Exists(rows, row => LimitVerdict(row.Key!) is not null))
+            return (Array.ConvertAll(rows, row => row with { Verdict = LimitVerdict(row.Key!) ?? "" }), "");
+
         Contrast?[] contrasts = Array.ConvertAll(rows, ContrastOf);
         Contrast[] tested = [.. contrasts.OfType<Contrast>().Where(IsPrinted).Select(Shown)];
         Contrast[] changes = [.. rows.Zip(contrasts).Where(one => HasChange(one.First, one.Second))
@@ -27,8 +36,24 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         bool isInPercent = !isDetailed && changes is not [] && changes.All(PairedChange.HasPercent);
         rows = [.. rows.Zip(contrasts, (row, change) => VersusBaseline(row, change, isInPercent))];
         // A set's own interval says nothing about its verdict, so Results has that of the change instead.
-        if (!isDetailed && tested is not []) rows = Array.ConvertAll(rows, WithoutInterval);
-        return (rows, PairedChange.Margin(isInPercent ? changes : tested, isInPercent));
+        if (!isDetailed && tested is not [] && !AreLevels) rows = Array.ConvertAll(rows, WithoutInterval);
+        return (rows, AreLevels ? "" : PairedChange.Margin(isInPercent ? changes : tested, isInPercent));
+    }
+
+    /// <summary>Whether the changes are between the levels of an environment, among which nobody chooses.</summary>
+    private bool AreLevels => result.Curve is { Levels: [] };
+
+    /// <summary>The Answer judges a metric that ranks no set by its limit alone. Null for other metrics.</summary>
+    private string? LimitVerdict(EstimateKey key)
+    {
+        if (cells.Deciding.Contains(PeriodMetrics.Plain(key.Metric))) return null;
+        return limits[key].Max(one => (BoundVerdict?)one.Verdict) switch
+        {
+            null => null,
+            BoundVerdict.Met => LimitMet,
+            BoundVerdict.Missed => LimitBroken,
+            _ => LimitOpen,
+        };
     }
 
     private BlockRow WithValue(string label, EstimateKey key)
@@ -69,7 +94,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     {
         if (row.Value is Unmeasured || Obstacle(row.Key!) is not null) return null;
         if (ContrastOf(row.Key!) is not { Verdict: not Claim.NotMeasured } change) return null;
-        return change.Verdict is Claim.Incomplete && InconclusiveText.WithoutCases(change) is not null ? null : change;
+        return change.Verdict is Claim.Incomplete && NoVerdict.WithoutCases(change) is not null ? null : change;
     }
 
     private Contrast? ContrastOf(EstimateKey key)
@@ -87,7 +112,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     private BlockRow VersusBaseline(BlockRow row, Contrast? change, bool isInPercent)
     {
         if (change is null) return row;
-        row = row with { Verdict = ContrastText.Word(change) };
+        if (!AreLevels) row = row with { Verdict = ContrastText.Word(change) };
         if (row.Tone is Tone.Plain) row = row with { Tone = ContrastText.ToneOf(change) };
         if (!HasChange(row, change)) return row;
         return With(row, isInPercent ? PairedChange.Relative(change) : PairedChange.Absolute(Shown(change)));

@@ -17,7 +17,7 @@ internal sealed class BlockSets(ScenarioResult result)
     public string? SweptKey => ShowsValues ? result.Sweep?.Key : null;
 
     /// <summary>In a curve, the sets that are compared with each other are neighbours.</summary>
-    public string[] All => field ??= result.Curve is null ? [.. result.Sets]
+    public string[] All => field ??= result.Curve is null ? [.. result.WrittenOrder ?? result.Sets]
         : [.. result.Sets.GroupBy(set => SweepCurve.PlaceOf(result.LevelsOf(set))).SelectMany(same => same)];
 
     /// <summary>What the levels in the labels stand for, such as <c> by offline share</c>; empty for nothing.</summary>

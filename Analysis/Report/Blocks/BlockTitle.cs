@@ -41,7 +41,8 @@ internal static class BlockTitle
     /// <summary>The period, after a space; empty if the runs have only one.</summary>
     public static string When(ScenarioResult result, string metric, string condition)
     {
-        if (PeriodMetrics.Find(metric) is { } part) return $" {PeriodMetrics.When(part.Period)}";
+        if (PeriodMetrics.Find(metric) is { } part)
+            return SamplePeriods.AreWholeRuns(result) ? " over the whole run" : $" {PeriodMetrics.When(part.Period)}";
         return MetricCatalogue.Named(metric).IsOfWindow ? "" : PeriodText.Over(result, metric, condition);
     }
 

@@ -17,10 +17,11 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     private readonly BlockChoice choice = new(result);
 
     public static KeyTable Results(ScenarioResult result, SetDescriptions descriptions) =>
-        new ResultBlocks(result, isDetailed: false).Results(descriptions);
+        new ResultBlocks(LowestCell.AsAnswered(result), isDetailed: false).Results(descriptions);
 
     /// <summary>The blocks of the details. The table's own rows repeat them for the public API.</summary>
-    public static SummaryTable Details(ScenarioResult result) => new ResultBlocks(result, isDetailed: true).Details();
+    public static SummaryTable Details(ScenarioResult result) =>
+        new ResultBlocks(LowestCell.AsAnswered(result), isDetailed: true).Details();
 
     private KeyTable Results(SetDescriptions descriptions)
     {
@@ -138,7 +139,9 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
         if (MetricsOf(blocks).Any(DependsOnWindow))
             caption += $", observed for {PeriodText.Length(result.Divergence!)}";
         if (sets.SweptKey is { } key) caption += $", by {key}";
-        bool isCompared = blocks.SelectMany(block => block.Rows).Any(row => row.Verdict is not "");
+        bool isCompared = blocks.SelectMany(block => block.Rows)
+            .Any(row => row is { Change: not "" } or
+            { Verdict: not ("" or BlockRows.LimitMet or BlockRows.LimitBroken or BlockRows.LimitOpen) });
         return isCompared ? $"{caption}, vs {Baseline()}" : caption;
     }
 

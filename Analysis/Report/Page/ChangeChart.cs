@@ -3,32 +3,25 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>The chart data of each set's latency over time, with the disturbances.</summary>
-internal sealed record ChangeChart(IReadOnlyList<ChangeCondition> Conditions) : Panel
+/// <summary>Charts each set's latency over time, with the disturbances and the epoch switchovers.</summary>
+internal static class ChangeChart
 {
-    public const string Name = ImpactCsv.Name;
+    public const string Name = ImpactCsv.Name, Tab = "Over time", UnfinishedAxis = "unfinished (%)";
 
-    public string Title { get; } = "Latency over time, mean of each set's runs";
-
-    /// <summary>The label of the horizontal axis.</summary>
-    public string Axis { get; private init; } = "";
-
-    /// <summary>Null if no run is disturbed.</summary>
-    public static ChangeChart? Of(ScenarioResult result)
+    /// <summary>Null if no run is disturbed or has a switchover.</summary>
+    public static TimeCharts? Of(ScenarioResult result)
     {
         if (!LatencySubject.DescribesSets(result) && result.Subject is not AnswerSubject.Tune) return null;
-        ChangeCondition[] conditions =
+        TimeChart[] charts =
         [
-            .. from sets in result.Samples.GroupBy(
-                   sample => sample.Scope.Condition ?? result.Conditions[0])
-               let steps = StepsOf(sets)
-               where steps.Length > 0
-               let facets = FacetsOf(result, sets)
-               where facets.Length > 0
-               select new ChangeCondition(MetricFormatter.Heading(sets.Key), steps, facets),
+            .. from sets in result.Samples.GroupBy(sample => sample.Scope.Condition ?? result.Conditions[0])
+               where Disturbances(sets).Any() || Switchovers(sets).Any()
+               from chart in TimeCharts.InGroups(
+                   result, sets.Key, sets, set => set.Scope.Set!, some => Chart(result, sets.Key, some))
+               where chart.Lines is not []
+               select chart,
         ];
-        string axis = TimeChart.TimeAxisFor(isCompressed: result.TimeCompression is not null);
-        return conditions is [] ? null : new ChangeChart(conditions) { Axis = axis };
+        return charts is [] ? null : new(Tab, "Latency over time, mean of each set's runs", charts);
     }
 
     /// <summary>Adds the chart to an overview: first if the answer is about latency, and otherwise in a tab.</summary>
@@ -37,7 +30,8 @@ internal sealed record ChangeChart(IReadOnlyList<ChangeCondition> Conditions) : 
         if (Of(result) is not { } chart) return overview;
         bool leads = LatencySubject.IsOf(result) && result.Samples.Any(sample => sample.Scope.Condition is null
             && sample.Runs.Any(run => run.Change is not null || (run.IsDisturbed && ShortRuns.Matter(result))));
-        if (!leads) return overview with { More = [.. overview.More, chart] };
+        // Whoever names a period of undisturbed runs asks about their switchovers.
+        if (!leads && PeriodClaims.OfWholeRun(result) is []) return overview with { More = [.. overview.More, chart] };
         return overview with
         {
             Charts = [chart, .. overview.Charts.Take(1)],
@@ -45,80 +39,93 @@ internal sealed record ChangeChart(IReadOnlyList<ChangeCondition> Conditions) : 
         };
     }
 
-    /// <summary>The disturbances of any run. Instants that vary with the seed are those of each set's first run.
-    /// </summary>
-    private static double[][] StepsOf(IEnumerable<ScopedRuns> sets)
+    /// <summary>A pane for each latency, and below it one for its unfinished waits.</summary>
+    private static TimeChart Chart(ScenarioResult result, string condition, ScopedRuns[] sets)
     {
-        List<double[]> joined = [];
-        foreach (RunPeriod step in sets.SelectMany(set => set.Runs).SelectMany(StepsOf)
-            .Where(step => step.From < step.Until).OrderBy(step => step.From))
-        {
-            if (joined is [.., var last] && step.From <= last[1]) last[1] = Math.Max(last[1], step.Until);
-            else joined.Add([step.From, step.Until]);
-        }
+        ScopedRuns[] tested = Array.FindAll(sets, set => !result.IsCancelled(set.Scope.Set!, condition));
+        TimeChart[] panes = [.. Courses(result, sets).SelectMany(course => Panes(result, condition, course, tested))];
+        if (panes is []) return new("", "", 0, 0, []);
+        TimeBand[] bands = [.. Disturbances(tested), .. Switchovers(tested)];
+        double end = panes.Select(pane => pane.Until).Concat(bands.Select(band => band.Until)).Max();
+        string axis = TimeChart.TimeAxisFor(isCompressed: result.TimeCompression is not null);
+        panes = Array.ConvertAll(panes, pane => pane with { Until = end, Bands = bands, TimeAxis = axis });
+        List<string> notes = ["A point covers the finished waits that began in a few seconds."];
+        if (panes.Any(pane => pane.Callouts is not [])) notes.Add("At a marker, runs drop out of the mean.");
+        foreach (ScopedRuns set in sets.Where(set => !panes[0].Lines.Any(line => line.Name == NameOf(set))))
+            notes.Add($"{NameOf(set)}: {(tested.Contains(set) ? "no wait finished" : OverrideText.NotTested)}.");
+        return panes[0] with { Below = panes[1..], Notes = notes };
 
-        IEnumerable<double> instants = sets.SelectMany(set => StepsOf(set.Runs[0]))
-            .Where(step => step.From == step.Until).Select(step => step.From).Except(joined.Select(step => step[0]));
-        return [.. joined, .. instants.Select(at => (double[])[at, at])];
+        string NameOf(ScopedRuns set) => Series.LabelOf(result, set.Scope.Set!);
     }
 
-    private static IEnumerable<RunPeriod> StepsOf(Measurement run) => run.Periods?.Disturbances.Select(one =>
-        new RunPeriod(one.From.TotalSeconds, SimTime.Min(one.Until, run.Periods.End).TotalSeconds))
-        ?? run.Change?.Steps ?? [];
-
-    private static ChangeFacet[] FacetsOf(ScenarioResult result, IGrouping<string, ScopedRuns> sets)
+    private static IEnumerable<LatencyCourse> Courses(ScenarioResult result, ScopedRuns[] sets)
     {
         bool hasWaits = sets.SelectMany(set => set.Runs)
             .All(run => run.Periods?.Curves is not null && !LatencyCourse.MixesInUnfinished(run));
         IEnumerable<LatencyCourse> courses = hasWaits
             ? LatencySubject.Latencies(result).Select(LatencyCourse.Of)
             : Enum.GetValues<ChangeMeasure>().Select(LatencyCourse.Of);
-        return
-        [
-            .. from course in courses.DistinctBy(one => one.Axis)
-               let curves = sets.Select(set => CurveOf(course, set)).OfType<ChangeCurve>().ToArray()
-               where curves.Length > 0
-               select new ChangeFacet(course.Axis, curves),
-        ];
-
-        ChangeCurve? CurveOf(LatencyCourse course, ScopedRuns sample)
-        {
-            if (course.MeanOf(sample.Runs) is not var (seconds, points)) return null;
-            string set = sample.Scope.Set!;
-            if (result.IsCancelled(set, sets.Key)) points = [];
-            return new(set, SeriesOf(result, set, sets.Key), seconds, [.. points.Select(one => Rounded(one.Value))])
-            {
-                Unfinished = points.Any(one => one.Unfinished > 0)
-                    ? [.. points.Select(one => Rounded(100 * one.Unfinished))]
-                    : [],
-                Dropouts = [.. Enumerable.Range(0, points.Length).Where(at => points[at].Value is not null
-                    && points[at].DroppedRuns > points.ElementAtOrDefault(at - 1).DroppedRuns)],
-            };
-        }
+        return courses.DistinctBy(one => one.Axis);
     }
 
-    private static double? Rounded(double? value) => value is { } known ? Math.Round(known, 3) : null;
-
-    private static Series SeriesOf(ScenarioResult result, string set, string condition)
+    private static IEnumerable<TimeChart> Panes(
+        ScenarioResult result, string condition, LatencyCourse course, ScopedRuns[] sets)
     {
-        string remark = SymptomLabel.InLegend(result, set, condition);
-        return Series.OfSet(result, set, Series.LabelOf(result, set) + (remark is "" ? "" : $" ({remark})"));
+        List<TimeLine> waits = [], unfinished = [];
+        List<Callout> dropouts = [];
+        double end = 0;
+        foreach (ScopedRuns sample in sets)
+        {
+            if (course.MeanOf(sample.Runs) is not var (seconds, points)) continue;
+            string set = sample.Scope.Set!, name = Series.LabelOf(result, set);
+            string[] label = Array.FindAll([name, SymptomLabel.InLegend(result, set, condition)], row => row is not "");
+            TimeLine line = new(name, Pen.OfSet(Series.OfSet(result, set, name)), []) { Label = label };
+            waits.AddRange(line.Through(points.Select(one => one.Value), seconds));
+            if (points.Any(one => one.Unfinished > 0))
+                unfinished.AddRange(line.Through(points.Select(one => 100 * one.Unfinished), seconds));
+            dropouts.AddRange(
+                from at in Enumerable.Range(0, points.Length)
+                where points[at].Value is not null
+                    && points[at].DroppedRuns > points.ElementAtOrDefault(at - 1).DroppedRuns
+                select new Callout((at + 0.5) * seconds, points[at].Value!.Value, [], line.Pen, IsMarked: true));
+            end = Math.Max(end, seconds * points.Length);
+        }
+
+        string unit = course.Axis.Contains("(s)") ? " s" : "";
+        if (waits is not []) yield return new("", course.Axis, 0, end, waits) { Unit = unit, Callouts = dropouts };
+        if (unfinished is not []) yield return new("", UnfinishedAxis, 0, end, unfinished) { Spans = [0], Unit = "%" };
     }
-}
 
-/// <summary>The sets under one condition.</summary>
-/// <param name="Steps">The start and end of each disturbance, in simulated seconds. They may be equal.</param>
-internal sealed record ChangeCondition(string Name, IReadOnlyList<double[]> Steps, IReadOnlyList<ChangeFacet> Facets);
+    /// <summary>The disturbances of any run. Instants that vary with the seed are those of each set's first run.
+    /// </summary>
+    private static IEnumerable<TimeBand> Disturbances(IEnumerable<ScopedRuns> sets) => Merged("disturbance",
+        from set in sets
+        from run in set.Runs.Index()
+        from step in StepsOf(run.Item)
+        where run.Index == 0 || step.From < step.Until
+        select step);
 
-/// <summary>The subplot of one measure.</summary>
-internal sealed record ChangeFacet(string Axis, IReadOnlyList<ChangeCurve> Curves);
+    private static IEnumerable<RunPeriod> StepsOf(Measurement run) => run.Periods?.Disturbances.Select(one =>
+        new RunPeriod(one.From.TotalSeconds, SimTime.Min(one.Until, run.Periods.End).TotalSeconds))
+        ?? run.Change?.Steps ?? [];
 
-/// <summary>One set's value in each interval of <paramref name="Seconds"/>; null where no wait finished.</summary>
-internal sealed record ChangeCurve(string Set, Series Series, int Seconds, IReadOnlyList<double?> Values)
-{
-    /// <summary>The percentage of each interval's waits that did not finish; empty if all did.</summary>
-    public IReadOnlyList<double?> Unfinished { get; init; } = [];
+    /// <summary>Each switchover of a set, from its earliest run to its latest.</summary>
+    private static IEnumerable<TimeBand> Switchovers(IEnumerable<ScopedRuns> sets) => Merged("switchover",
+        from set in sets
+        from landmark in set.Switchovers
+        group landmark.At.TotalSeconds by (set.Scope.Set, Epoch: landmark.Value) into same
+        select new RunPeriod(same.Min(), same.Max()));
 
-    /// <summary>The indices of the values at which runs drop out of the mean.</summary>
-    public IReadOnlyList<int> Dropouts { get; init; } = [];
+    private static List<TimeBand> Merged(string label, IEnumerable<RunPeriod> periods)
+    {
+        List<TimeBand> bands = [];
+        foreach (RunPeriod next in periods.OrderBy(one => one.From))
+        {
+            if (bands is [.., var last] && next.From <= last.Until)
+                bands[^1] = last with { Until = Math.Max(last.Until, next.Until) };
+            else bands.Add(new TimeBand(next.From, next.Until, label));
+        }
+
+        return bands;
+    }
 }

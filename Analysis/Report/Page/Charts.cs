@@ -157,6 +157,9 @@ internal sealed record Curves(
     /// <summary>The levels whose texts label the rows.</summary>
     internal IReadOnlyList<FactorLevel> Levels { get; init; } = [];
 
+    /// <summary>Whether the plan rules out any other value, at every level.</summary>
+    internal bool IsZeroByConstruction { get; init; }
+
     /// <summary>The levels from left to right.</summary>
     public IReadOnlyList<AxisStop> Stops =>
         [.. Axis.Stops.Zip(Axis.Places, (level, place) => new AxisStop(level.Text, place, level.Value is not null))];

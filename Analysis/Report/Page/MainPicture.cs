@@ -16,13 +16,13 @@ internal static class MainPicture
     public static Panel? Choose(ScenarioResult result, Overview overview, RecordedRuns runs)
     {
         if (ResultsTable.IsStory(result) && RunPicture.Draw(runs.Worst()) is { } run) return run;
-        if (overview.Charts.Concat(overview.More).OfType<Curves>().FirstOrDefault() is { } curve && IsSweep(result))
-            return curve;
+        if (overview.OfSweep is { } curve) return curve;
         if (result.Limitations is { } orderings) return DivergencePicture.Draw(result.Scenario, orderings);
         if (ReadoutLeads.IsAboutDivergence(result) && DivergencePicture.Draw(result, runs) is { } seeds) return seeds;
-        if (overview.Charts.OfType<Overlay>().FirstOrDefault() is { } schedules)
-            return new SchedulePicture(result, schedules).Charts();
-        Panel? leading = overview.Charts.FirstOrDefault(chart => chart is not Settings);
+        if (overview.Charts.OfType<TimeCharts>().FirstOrDefault(chart => chart.Name is SchedulePicture.Tab) is { } both)
+            return SchedulePicture.Errors(both);
+        Panel? leading = overview.Charts.FirstOrDefault(chart =>
+            chart is not (Settings or Curves { IsZeroByConstruction: true }));
         return (leading is Intervals ? StagesOfOneSet(result) : null) ?? Deciding(leading);
     }
 
@@ -31,8 +31,6 @@ internal static class MainPicture
         result.Sets is [_] && StageBudget.IsAsked(result) && StageChart.All(result) is [_, ..] stages
             ? new Budget(stages)
             : null;
-
-    private static bool IsSweep(ScenarioResult result) => result.Levels.Any(one => one.Level.Value is not null);
 
     /// <summary>A chart of several metrics keeps only the first, which decides. One that is zero in all runs, as
     /// symptoms should be, shows nothing and yields to the next.</summary>

@@ -32,6 +32,9 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
 
     public bool IsMeasured => All.Length > 0;
 
+    /// <summary>Whether every set's value is zero by construction.</summary>
+    public bool IsAlwaysZero => IsMeasured && All.All(IsZeroByConstruction);
+
     /// <summary>The conditions with values of their own. A weighted sum has only one, which covers them all.</summary>
     public IEnumerable<string> Conditions => result.Conditions.Take(IsWeighted ? 1 : int.MaxValue).Where(Occurs);
 

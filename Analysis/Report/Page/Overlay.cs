@@ -6,23 +6,10 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>The chart data of all sets' schedule error and view time over time, as means over runs.</summary>
-/// <param name="Conditions">The first is shown initially.</param>
-/// <param name="Subject">A set that must be drawn, however many there are; null for none.</param>
-internal sealed record Overlay(IReadOnlyList<OverlaidCondition> Conditions, string? Subject) : Panel
-{
-    /// <summary>Gives each set the problems of all its runs, unless all sets share them.</summary>
-    public Overlay With(ScenarioResult result)
-    {
-        return this with { Conditions = [.. Conditions.Select(Remarked)] };
-
-        OverlaidCondition Remarked(OverlaidCondition there) => there with
-        {
-            Sets = [.. there.Sets.Select(one =>
-                one with { Halts = SymptomLabel.InLegend(result, one.Set, there.In(result)) })],
-        };
-    }
-}
+/// <summary>All sets' schedule error and view time over time, as means over runs. <see cref="SchedulePicture"/> turns
+/// it into charts, once there is a result.</summary>
+/// <param name="Subject">A set that must be drawn first, however many there are; null for none.</param>
+internal sealed record Overlay(IReadOnlyList<OverlaidCondition> Conditions, string? Subject) : Panel;
 
 /// <summary>The sets under one condition, from <c>From</c> to <c>Until</c> in simulated seconds.</summary>
 /// <param name="Faults">The start and end of each temporary fault.</param>
@@ -79,9 +66,8 @@ internal sealed record OverlaidCondition(
 /// <param name="Errors">The schedule's error in seconds of true time.</param>
 /// <param name="ViewTimes">Elapsed time per view around each time. Unlike a median, it is comparable with the target.
 /// </param>
-/// <param name="Halts">The halts and other problems of its runs; empty for none.</param>
 internal sealed record OverlaidSet(
-    string Set, int Runs, double? Target, IReadOnlyList<double?> Errors, IReadOnlyList<double?> ViewTimes, string Halts)
+    string Set, int Runs, double? Target, IReadOnlyList<double?> Errors, IReadOnlyList<double?> ViewTimes)
 {
     private const int Steps = 160;
 
@@ -94,8 +80,7 @@ internal sealed record OverlaidSet(
         double[] errors = Means(row => row.ScheduleErrorSeconds), views = Means(row => row.View);
         return new OverlaidSet(set.Name, set.Runs.Count, set.Runs[0].Views.Settings.FirstOrDefault()?.TargetSeconds,
             [.. errors.Select(Rounded)],
-            [.. views.Select((_, i) => i is 0 or Steps ? null : Rounded(2 * step / (views[i + 1] - views[i - 1])))],
-            LaneHalt.Of(set)?.Text ?? "");
+            [.. views.Select((_, i) => i is 0 or Steps ? null : Rounded(2 * step / (views[i + 1] - views[i - 1])))]);
 
         double[] Means(Func<ViewRow, double> quantity)
         {

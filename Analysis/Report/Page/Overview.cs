@@ -92,6 +92,9 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
     /// <summary>Further charts, each shown in a tab.</summary>
     public IReadOnlyList<Panel> More { get; init; } = [];
 
+    /// <summary>The main picture of a sweep; null without one.</summary>
+    internal Panel? OfSweep { get; init; }
+
     /// <summary>The symptoms of the sets on the cards, a line for each set that has any.</summary>
     public IReadOnlyList<string> Symptoms { get; init; } = [];
 
@@ -124,7 +127,9 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
         own = ChangeChart.AddedTo(own.WithRisk(result), result).WithLag(result);
         Panel[] charts = [.. own.Charts.Select(figures.PageOf).Distinct()];
         IEnumerable<Panel> more = own.More.Concat(others.OfType<Panel>()).Select(figures.PageOf);
-        return (own with { Charts = charts, More = [.. more.Except(charts)] }).WithHaltRisk(result);
+        own = (own with { Charts = charts, More = [.. more.Except(charts)] }).WithHaltRisk(result);
+        Curves[] curves = [.. own.Charts.Concat(own.More).OfType<Curves>()];
+        return own with { OfSweep = SweepPicture.Choose(result, judged, curves) };
     }
 
     /// <summary>An overview of some charts; null ones are skipped.</summary>
@@ -196,7 +201,8 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
     {
         Overview usual = figures.Sets.Whole(pictures.OfType<Lanes>().FirstOrDefault(), figures.Sweep);
         if (result.Curve is not null) return usual;
-        IEnumerable<Overlay> schedules = pictures.OfType<Overlay>().Select(one => one.With(result));
+        IEnumerable<Panel> schedules =
+            pictures.OfType<Overlay>().Select(one => new SchedulePicture(result, one).Charts());
         Panel[] first = [.. schedules, .. figures.Sweep is [] ? figures.DecidingTradeOffs : []];
         return first is [] ? usual : usual with { Charts = first, More = [.. usual.Charts, .. usual.More] };
     }

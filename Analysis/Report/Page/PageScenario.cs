@@ -108,9 +108,9 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
             Overview = overview with { More = [] },
             Pictures =
             [
-                .. Pictures.Where(one => one is not (Map or Lanes or Journey or Overlay)
-                    || !overview.Charts.Concat(overview.More).Any(chart => chart.GetType() == one.GetType()))
-                    .Select(one => one is Sliders sweep && judged is not null ? sweep.With(result, judged) : one),
+                .. Pictures.Select(Completed).Where(one => !overview.Charts.Concat(overview.More).Any(chart =>
+                    one is TimeCharts own ? own.Name == (chart as TimeCharts)?.Name
+                        : one is Map or Lanes or Journey && chart.GetType() == one.GetType())),
                 .. ChanceSliders.Of(result) is { } chances ? [chances] : (Panel[])[],
                 .. overview.More,
             ],
@@ -121,6 +121,13 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
             Values = new SetDescriptions(result).Values,
             Labels = SweepLabels.All(result),
             Places = Sets.Count == 0 ? [] : [.. SetBadge.All(result)],
+        };
+
+        Panel Completed(Panel picture) => picture switch
+        {
+            Sliders sweep when judged is not null => sweep.With(result, judged),
+            Overlay schedules => new SchedulePicture(result, schedules).Charts(),
+            _ => picture,
         };
     }
 

@@ -10,7 +10,6 @@ namespace FlowSim.Analysis.Report.Page;
 /// <summary>The data of one chart in the HTML report. Its type selects the script that draws it.</summary>
 [JsonDerivedType(typeof(Budget))]
 [JsonDerivedType(typeof(ChanceSliders))]
-[JsonDerivedType(typeof(ChangeChart))]
 [JsonDerivedType(typeof(Controller))]
 [JsonDerivedType(typeof(Costs))]
 [JsonDerivedType(typeof(Curves))]
@@ -20,12 +19,10 @@ namespace FlowSim.Analysis.Report.Page;
 [JsonDerivedType(typeof(History))]
 [JsonDerivedType(typeof(Intervals))]
 [JsonDerivedType(typeof(Journey))]
-[JsonDerivedType(typeof(LagChart))]
 [JsonDerivedType(typeof(Lanes))]
 [JsonDerivedType(typeof(Map))]
 [JsonDerivedType(typeof(Margins))]
 [JsonDerivedType(typeof(Mechanisms))]
-[JsonDerivedType(typeof(Overlay))]
 [JsonDerivedType(typeof(RiskChart))]
 [JsonDerivedType(typeof(RunPicture))]
 [JsonDerivedType(typeof(SeedPools))]
@@ -158,7 +155,7 @@ public sealed record MarginRow(
                         .Text, PlaceOf(metric, other))
                 {
                     Label = ContrastText.Verdict(metric, other)
-                        + (InconclusiveText.Hint(Contrast.WithBaseline(metric, other)) is { } hint
+                        + (NoVerdictText.Hint(Contrast.WithBaseline(metric, other)) is { } hint
                             ? $" ({hint})"
                             : ""),
                     Claim = Strings.NameOf(other.Claim),

@@ -5,16 +5,30 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>The schedule error of the sets over time, with each set's recovery.</summary>
+/// <summary>The schedule error of the sets over time, with each set's recovery, above their view time.
+/// </summary>
 internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
 {
-    private const int MostSets = 8;
+    public const string Tab = "Schedule";
 
     private readonly OvershootReason? reason = OvershootReason.Find(result);
 
     /// <summary>A chart per condition, beginning with the one that the Answer's reason is about.</summary>
-    public TimeCharts Charts() => new("Schedule error", "Schedule error over time",
-        [.. overlay.Conditions.OrderByDescending(there => there.In(result) == reason?.Condition).Select(Chart)]);
+    public TimeCharts Charts() => new(Tab, "Schedule error and mean view time",
+    [
+        .. from there in overlay.Conditions.OrderByDescending(there => there.In(result) == reason?.Condition)
+           from chart in TimeCharts.InGroups(result, there.In(result), there.Sets, set => set.Set,
+               sets => Chart(there, sets), overlay.Subject, reason?.First.Set, reason?.Later.Set)
+           select chart,
+    ]);
+
+    /// <summary>The upper panes of its <see cref="Charts"/>.</summary>
+    public static TimeCharts Errors(TimeCharts both) =>
+        new(Tab, "Schedule error over time", [.. both.Conditions.Select(chart => chart with { Below = [] })]);
+
+    /// <summary>The lower panes.</summary>
+    public static TimeCharts ViewTimes(TimeCharts both) => new(Tab, "Mean view time",
+        [.. both.Conditions.Select(chart => chart.Below[0] with { Name = chart.Name })]);
 
     private static string RecoveryText(IntervalEstimate time)
     {
@@ -22,44 +36,67 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
         return time.Censoring is Bound.None ? $"recovers after {seconds}" : $"recovery takes {seconds}";
     }
 
-    private TimeChart Chart(OverlaidCondition there)
+    private TimeChart Chart(OverlaidCondition there, OverlaidSet[] sets)
     {
         string condition = there.In(result);
-        OverlaidSet[] sets = Drawn(there);
         DrawnSet[] drawn = [.. sets.Select(set => Draw(set, there, condition)).Where(one => one.Line.Points is not [])];
         Callout?[] callouts = [.. drawn.Select(one => one.Recovered), .. drawn.Select(one => one.Overshot)];
-        return new TimeChart(result.Conditions.Count > 1 ? there.Name : "", "schedule error (s), late is positive",
-            there.From, there.Until, [.. drawn.Select(one => one.Line)])
+        TimeChart errors = new("", "schedule error (s), late is positive", there.From, there.Until,
+            [.. drawn.Select(one => one.Line)])
         {
             Unit = " s",
             Spans = [-Recovery.BandSeconds, Recovery.BandSeconds],
             Zone = new ValueZone(-Recovery.BandSeconds, Recovery.BandSeconds),
             Bands = [.. there.Faults.Select(fault => new TimeBand(fault[0], fault[1], "fault"))],
             Callouts = [.. callouts.OfType<Callout>()],
-            Notes = [.. Notes(there, sets, drawn.Any(one => one.Recovered is not null))],
+            Notes = [Note(sets, drawn.Any(one => one.Recovered is not null))
+                + Invariant($" Shaded: on schedule (±{Recovery.BandSeconds} s).")],
         };
+        return errors with { Below = [ViewTimePane(there, sets) with { Bands = errors.Bands }] };
     }
 
-    /// <summary>All sets, or else those that the Answer is about and the best of the others.</summary>
-    private OverlaidSet[] Drawn(OverlaidCondition there)
+    private TimeChart ViewTimePane(OverlaidCondition there, OverlaidSet[] sets)
     {
-        IEnumerable<string> ranked = result.Decision?.Ranking.Select(one => one.Set) ?? [];
-        string?[] byInterest = [result.Sets[0], overlay.Subject, reason?.First.Set, reason?.Later.Set, .. ranked];
-        HashSet<string> chosen = [.. byInterest.OfType<string>().Union(result.Sets).Take(MostSets)];
-        return [.. there.Sets.Where(one => chosen.Contains(one.Set))];
+        double[] targets = [.. sets.Select(set => set.Target).OfType<double>().Distinct()];
+        TimeLine[] lines = [.. sets.Select(set => LineOf(set, there.PointsOf(set.ViewTimes)))
+            .Where(line => line.Points is not [])];
+        // A stall's views would flatten the others.
+        double ceiling = 1.5 * lines.Select(LowerQuartile).Concat(targets).DefaultIfEmpty().Max();
+        double[]? peak = lines.SelectMany(line => line.Points).MaxBy(point => point[1]);
+        IEnumerable<TimeLine> levels = targets.Select((target, i) =>
+            new TimeLine("", Pen.Idle, [[there.From, target], [there.Until, target]])
+            { Label = i == 0 ? ["target"] : [] });
+        return new TimeChart("", "mean view time (s)", there.From, there.Until,
+            [.. lines.Select(line => line with { Label = [line.Name] }), .. levels])
+        {
+            Unit = " s",
+            Spans = [0],
+            Ceiling = ceiling,
+            Callouts = peak?[1] > ceiling
+                ? [new(peak[0], ceiling, [Invariant($"up to {peak[1]:0.#} s")], Pen.Chain)]
+                : [],
+            Notes = [Note(sets, hasRecoveries: false)],
+        };
+
+        static double LowerQuartile(TimeLine line) =>
+            line.Points.Select(point => point[1]).Order().ElementAt(line.Points.Count / 4);
+    }
+
+    private TimeLine LineOf(OverlaidSet set, IEnumerable<double[]> points)
+    {
+        string name = SweepLabels.InFull(result, set.Set) + (result.IsInFlowGo(set.Set) ? "" : ArmLabels.NotInFlowGo);
+        return new(name, Pen.OfSet(Series.OfSet(result, set.Set, name)), [.. points]);
     }
 
     private DrawnSet Draw(OverlaidSet set, OverlaidCondition there, string condition)
     {
-        Series series = Series.OfSet(result, set.Set, SweepLabels.InFull(result, set.Set)
-            + (result.IsInFlowGo(set.Set) ? "" : ArmLabels.NotInFlowGo));
-        TimeLine line = new(series.Name, Pen.OfSet(series), [.. there.PointsOf(set.Errors)]);
+        TimeLine line = LineOf(set, there.PointsOf(set.Errors));
         if (line.Points is []) return new DrawnSet(line, null, null);
 
         IntervalEstimate? time = result.IsCancelled(set.Set, condition) ? null
             : result.Find(Recovery.Time.Name, set.Set, condition)?.Estimate
                 ?? SetRecovery.Measure(result, set.Set, condition)?.Time;
-        string[] rows = [series.Name, time is null ? "" : RecoveryText(time),
+        string[] rows = [line.Name, time is null ? "" : RecoveryText(time),
             SymptomLabel.InLegend(result, set.Set, condition)];
         rows = Array.FindAll(rows, row => row is not "");
         Callout? overshot = Overshot(line, set, condition);
@@ -92,14 +129,11 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
         return new Callout(peak[0], peak[1], [line.Name, $"overshoots by {ReasonText.Overshoot(named)}"], line.Pen);
     }
 
-    private IEnumerable<string> Notes(OverlaidCondition there, OverlaidSet[] sets, bool hasRecoveries)
+    private string Note(OverlaidSet[] sets, bool hasRecoveries)
     {
         int runs = sets.Min(set => set.Runs);
         string lines = runs == 1 ? "Lines show one run" : Invariant($"Lines are means of {runs} runs");
-        yield return (hasRecoveries && result.Seeds > 1 ? $"{lines}, and labels give medians." : $"{lines}.")
-            + Invariant($" Shaded: on schedule (±{Recovery.BandSeconds} s).");
-        if (sets.Length < there.Sets.Count)
-            yield return Invariant($"It shows {sets.Length} of {there.Sets.Count} sets.");
+        return hasRecoveries && result.Seeds > 1 ? $"{lines}, and labels give medians." : $"{lines}.";
     }
 
     private sealed record DrawnSet(TimeLine Line, Callout? Recovered, Callout? Overshot);

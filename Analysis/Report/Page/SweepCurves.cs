@@ -48,7 +48,10 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
                                     select FacetOf(metric, [.. panel], condition);
         return new Curves(called, $"{called} by {factor} ({metric.Summary}{part})", factor,
             [.. series.Select(SeriesOf)], [.. facets])
-        { Levels = [.. arms.Select(arm => arm.Factors[0])] };
+        {
+            Levels = [.. arms.Select(arm => arm.Factors[0])],
+            IsZeroByConstruction = metric.IsAlwaysZero,
+        };
     }
 
     /// <summary>Outside an upgrade study, each point of a line is a set with a marker of its own.</summary>

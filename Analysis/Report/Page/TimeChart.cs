@@ -1,9 +1,34 @@
+using FlowSim.Analysis.Result;
+
 namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>Charts over time, of which a reader sees one at a time.</summary>
 /// <param name="Name">The tab label.</param>
 /// <param name="Conditions">A chart for each condition. The first is shown initially.</param>
-internal sealed record TimeCharts(string Name, string Title, IReadOnlyList<TimeChart> Conditions) : Panel;
+internal sealed record TimeCharts(string Name, string Title, IReadOnlyList<TimeChart> Conditions) : Panel
+{
+    /// <summary>More lines leave no room for their labels.</summary>
+    private const int MostSets = 8;
+
+    /// <summary>The charts of one condition. The first has the baseline and the best of the other sets.</summary>
+    /// <param name="first">The sets that it must have.</param>
+    public static IEnumerable<TimeChart> InGroups<T>(ScenarioResult result, string condition, IEnumerable<T> sets,
+        Func<T, string> nameOf, Func<T[], TimeChart> draw, params string?[] first)
+    {
+        IEnumerable<string> ranked = result.Decision?.Ranking.Select(one => one.Set) ?? [];
+        List<string?> byInterest = [.. result.Sets.Take(1).Union(first).Union(ranked).Union(result.Sets)];
+        T[] all = [.. sets];
+        T[][] groups = [.. all.OrderBy(set => byInterest.IndexOf(nameOf(set))).Chunk(MostSets)];
+        string name = result.Conditions.Count > 1 ? MetricFormatter.Heading(condition) : "";
+        return groups.Select((some, i) => draw([.. all.Intersect(some)]) with
+        {
+            Name = groups is [_] ? name : $"{name}, {Part(MostSets * i, some.Length)}".TrimStart(',', ' '),
+        });
+
+        string Part(int before, int count) =>
+            FormattableString.Invariant($"sets {before + 1} to {before + count} of {all.Length}");
+    }
+}
 
 /// <summary>Directly labelled lines over simulated time, as both the HTML report and the figures draw them.</summary>
 /// <param name="Name">Its condition, or its title beside another chart; may be empty.</param>
@@ -19,6 +44,9 @@ internal sealed record TimeChart(string Name, string Axis, double From, double U
     /// <summary>Values that the vertical axis must include.</summary>
     public IReadOnlyList<double> Spans { get; init; } = [];
 
+    /// <summary>The value at which lines are cut off; null for none.</summary>
+    public double? Ceiling { get; init; }
+
     /// <summary>A shaded range of values; null for none.</summary>
     public ValueZone? Zone { get; init; }
 
@@ -30,6 +58,9 @@ internal sealed record TimeChart(string Name, string Axis, double From, double U
 
     /// <summary>The labelled points, most important first.</summary>
     public IReadOnlyList<Callout> Callouts { get; init; } = [];
+
+    /// <summary>Further panes, which share its time axis.</summary>
+    public IReadOnlyList<TimeChart> Below { get; init; } = [];
 
     /// <summary>The caption's sentences.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
@@ -66,6 +97,24 @@ internal sealed record TimeLine(string Name, Pen Pen, IReadOnlyList<double[]> Po
         return double.Lerp(before[1], after[1], (seconds - before[0]) / (after[0] - before[0]));
     }
 
+    /// <summary>Its unbroken parts through a value for each interval. The longest has the label.</summary>
+    public IEnumerable<TimeLine> Through(IEnumerable<double?> values, int seconds)
+    {
+        List<List<double[]>> parts = [[]];
+        foreach ((int i, double? value) in values.Index())
+        {
+            if (value is { } known) parts[^1].Add([(i + 0.5) * seconds, Math.Round(known, 3)]);
+            else parts.Add([]);
+        }
+
+        return parts.Where(part => part is not []).OrderByDescending(part => part.Count).Select((part, i) => this with
+        {
+            // A lone point would be invisible.
+            Points = part is [[var at, var value]] ? [[at - seconds / 2.0, value], [at + seconds / 2.0, value]] : part,
+            Label = i == 0 ? Label : [],
+        });
+    }
+
     /// <summary>The part between two times; null if the line does not reach into them.</summary>
     public TimeLine? Between(double from, double until)
     {
@@ -80,7 +129,7 @@ internal sealed record TimeLine(string Name, Pen Pen, IReadOnlyList<double[]> Po
 }
 
 /// <summary>A label with a leader line to a point.</summary>
-/// <param name="Rows">The first is set in bold.</param>
+/// <param name="Rows">The first is set in bold. Empty for a mere marker.</param>
 /// <param name="IsMarked">Whether the point gets a marker.</param>
 internal sealed record Callout(double At, double Value, IReadOnlyList<string> Rows, Pen Pen, bool IsMarked = false);
 
@@ -94,7 +143,7 @@ internal sealed record ValueZone(double? Low, double? High)
     public string Above { get; init; } = "";
 }
 
-/// <summary>A period in seconds.</summary>
+/// <summary>A period in seconds, or an instant.</summary>
 /// <param name="Label">May be empty.</param>
 internal sealed record TimeBand(double From, double Until, string Label);
 

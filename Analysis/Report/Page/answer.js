@@ -143,11 +143,11 @@ const mainPicture = scenario => {
 /**
  * Draws the main picture so that it ends with the first screen, unless that leaves it too little room.
  * @param {HTMLElement} host
- * @param {number} least The least height of its plot.
  * @param {() => void} draw
+ * @param {HTMLElement} start The room counts from the top of this.
  */
-const fitToScreen = (host, least, draw) => {
-  const room = innerHeight - (host.getBoundingClientRect().top + scrollY) - 8;
+const fitToScreen = (host, draw, start = host) => {
+  const least = 230, room = innerHeight - (start.getBoundingClientRect().top + scrollY) - 8;
   /** @param {number} height */
   const drawAt = height => {
     host.style.setProperty('--room', `${Math.max(least, Math.floor(height))}px`);
@@ -229,7 +229,7 @@ const answerTab = scenario => {
         ...tablePart('Results', results, scenario), ...tablePart('Problems', problems, scenario)),
       ...listPart('Bounds', bounds), ...listPart('Assumptions', assumptions), ...listPart('Next', next));
     const drawPicture = () => {
-      fitToScreen(picture, 230, () => drawCards(picture, pictures));
+      fitToScreen(picture, () => drawCards(picture, pictures));
       return picture.getBoundingClientRect().bottom;
     };
     if (isBeside && !isNarrow()) arrangeLead(host, lead, words, drawPicture);

@@ -110,8 +110,9 @@ const setToggles = scenario => scenario.sets.length <= mostLanes ? [] : scenario
  * Draws tabs as cards side by side. A card with a chart gets a button that downloads it.
  * @param {HTMLElement} host
  * @param {Tab[]} tabs
+ * @param {Scenario[]} scenarios Those whose sets the captions describe.
  */
-const drawCards = (host, tabs) => {
+const drawCards = (host, tabs, scenarios = page.scenarios) => {
   const cards = tabs.map(tab => {
     const heading = tab.heading ?? tab.title, plot = element('div', { class: 'plot' });
     const save = button(() => download(plot, heading),
@@ -126,7 +127,7 @@ const drawCards = (host, tabs) => {
     save.hidden = !plot.querySelector('svg.chart');
     if (plot.scrollWidth > plot.clientWidth + 1)
       fill(plot, { tabindex: 0, role: 'group', 'aria-label': heading }, []);
-    plot.after(...captionOf(setNotes(`${heading}\n${labelsIn(plot)}`, page.scenarios)));
+    plot.after(...captionOf(setNotes(`${heading}\n${labelsIn(plot)}`, scenarios)));
   }
   // Neighbours show a note once. It stays in the others for their downloads.
   const notes = [...host.querySelectorAll('.panel :is(.note, .set-notes)')], texts = notes.map(one => one.textContent);

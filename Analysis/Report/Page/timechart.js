@@ -1,4 +1,4 @@
-// Directly labelled lines over simulated time: the schedule error, a node's heights, and the progress of a run.
+// Directly labelled lines over simulated time.
 
 /**
  * @typedef {{ look: string, colour: number | null }} Pen
@@ -8,10 +8,11 @@
  * @typedef {{ low: number | null, high: number | null, inside: string, above: string }} ValueZone
  * @typedef {{ name: string, axis: string, timeAxis: string, unit: string, from: number, until: number,
  *   lines: TimeLine[], spans: number[], zone: ValueZone | null, bands: TimeBand[], callouts: Callout[],
- *   strips: { label: string, bands: TimeBand[], isOfStalls: boolean }[], notes: string[] }} TimeChart As in C#.
+ *   strips: { label: string, bands: TimeBand[], isOfStalls: boolean }[], notes: string[],
+ *   ceiling?: number | null, below?: TimeChart[] }} TimeChart As in C#.
  */
 
-const bandHeight = 17;
+const bandHeight = 17, tickHeight = 18;
 
 /** @param {Pen} pen */
 const penClass = ({ look, colour }) => colour === null ? `pen-${look}` : colourClass(colour);
@@ -21,8 +22,10 @@ const edgesOf = ({ low, high }, y) => [y.at(high ?? Infinity), y.at(low ?? -Infi
 
 /** A chart's zone and its bands. @type {(chart: TimeChart, x: Scale, y: Scale) => SVGElement[]} */
 const shadesOf = ({ zone, bands }, x, y) => {
-  const periods = bands.map(({ from, until }) => shape('rect',
-    { x: x.at(from), y: y.to, width: x.at(until) - x.at(from), height: y.from - y.to, class: 'fault wash' }));
+  const periods = bands.flatMap(({ from, until }) => [shape('rect',
+    { x: x.at(from), y: y.to, width: x.at(until) - x.at(from), height: y.from - y.to, class: 'fault wash' }),
+  // An instant has no width.
+  shape('path', { d: `M${x.at(from)} ${y.to}V${y.from}`, class: 'onset' })]);
   if (!zone) return periods;
   const [top, bottom] = edgesOf(zone, y);
   return [...periods, shape('rect', { x: x.from, y: top, width: x.to - x.from, height: bottom - top, class: 'zone' })];
@@ -61,12 +64,14 @@ const stripsOf = ({ strips }, x, top) => strips.flatMap(({ label, bands, isOfSta
  */
 const timePane = (chart, width, height, hasAxisLabel = true) => {
   const left = Math.max(hasAxisLabel ? 54 : 34, ...chart.strips.map(strip => widthOf(strip.label, 12) + 8));
-  const foot = height - axisHeight;
+  const foot = height - (chart.timeAxis ? axisHeight : tickHeight);
   const bottom = foot - bandHeight * chart.strips.length - (chart.strips.length > 0 ? 4 : 0);
   const x = scaleOf([chart.from, chart.until], left, width - 8, 0);
-  const y = scaleOf([...chart.spans, ...chart.lines.flatMap(line => line.points.map(([, value]) => value))], bottom, 8);
+  const cut = (/** @type {number} */ value) => Math.min(value, chart.ceiling ?? value);
+  const values = chart.lines.flatMap(line => line.points.map(([, value]) => cut(value)));
+  const y = scaleOf([...chart.spans, ...values], bottom, 8);
   /** @type {(at: number, value: number) => Pixel} */
-  const pixel = (at, value) => [Number(x.at(at).toFixed(1)), Number(y.at(value).toFixed(1))];
+  const pixel = (at, value) => [Number(x.at(at).toFixed(1)), Number(y.at(cut(value)).toFixed(1))];
   const corners = chart.lines.map(line => line.points.map(([at, value]) => pixel(at, value)));
   const labels = labeller(x, y, corners, chart.callouts.map(one => pixel(one.at, one.value)));
   const vertical = yAxis(y, x.from, x.to, chart.axis);
@@ -79,13 +84,15 @@ const timePane = (chart, width, height, hasAxisLabel = true) => {
         d: `M${corners[i].map(point => point.join(' ')).join('L')}` }));
   const marks = chart.callouts.filter(one => one.isMarked).map(({ at, value, pen }) =>
     shape('g', { class: `marked ${penClass(pen)}` }, marker(pen.colour ?? 2, ...pixel(at, value), false, 5.5)));
-  const bands = chart.bands.filter((band, i) => chart.bands.findIndex(one => one.label === band.label) === i);
+  const bands = chart.bands
+    .filter((band, i) => band.label && chart.bands.findIndex(one => one.label === band.label) === i);
   const readings = chart.lines.filter(line => line.name).map(({ name, pen, points }) =>
     ({ name, style: penClass(pen), valueAt: interpolated(points) }));
   return shape('g', { class: 'pane' },
     xAxis(x, y.to, foot, chart.timeAxis, width), vertical, ...shadesOf(chart, x, y),
     ...stripsOf(chart, x, bottom + 4), ...chart.lines.map(lineOf), ...zoneTextsOf(chart, y, labels), ...marks,
-    ...chart.callouts.map(({ rows, at, value, pen }) => labels.atPoint(rows, pixel(at, value), penClass(pen))),
+    ...chart.callouts.filter(one => one.rows.length > 0)
+      .map(({ rows, at, value, pen }) => labels.atPoint(rows, pixel(at, value), penClass(pen))),
     ...chart.lines.flatMap((line, i) => labels.onLine(line.label, i, penClass(line.pen))),
     ...bands.map(band => labels.atPoint([band.label], [x.at((band.from + band.until) / 2), y.to + 4], 'of-band')),
     ...readoutOver(x, y, chart.axis, readings,
@@ -113,9 +120,17 @@ kinds.timecharts = (panel, scenario) => {
       ?.after(selector('Condition', names, chosen, at => { scenario.state[panel.name] = names[at]; }));
     const room = roomIn(host), notes = chartNotes([shown.notes.join(' ')].filter(Boolean));
     host.append(...notes);
-    const height = Math.max(leastHeightOf(shown, room.width), room.height - (notes[0]?.offsetHeight ?? 0) - 4);
-    host.prepend(fill(chartOf(room.width, height, panel.title), { 'data-subject': shown.name },
-      [timePane(shown, room.width, height)]));
+    const charts = [shown, ...shown.below ?? []], free = room.height - (notes[0]?.offsetHeight ?? 0) - 4;
+    let top = 0;
+    // The first pane names the bands, and the last the time axis.
+    const panes = charts.map((chart, i) => {
+      const height = Math.max(leastHeightOf(chart, room.width), (free - top) / (charts.length - i));
+      const pane = timePane({ ...chart, timeAxis: i === charts.length - 1 ? chart.timeAxis : '',
+        bands: chart.bands.map(band => i === 0 ? band : { ...band, label: '' }) }, room.width, height);
+      top += height;
+      return fill(pane, { transform: `translate(0 ${top - height})` }, []);
+    });
+    host.prepend(fill(chartOf(room.width, top, panel.title), { 'data-subject': shown.name }, panes));
   };
   return [{ title: panel.name, heading: panel.title, hint: 'Point at the chart for its values.', draw }];
 };
@@ -135,7 +150,8 @@ kinds.runpicture = ({ progress }, scenario) => {
     host.append(fill(chartOf(room.width, height, 'Block heights over time'), {},
       [timePane(progress, room.width, height)]));
   };
-  const heading = chapter ? `The nodes at ${chapter.time}, and the chain` : 'The chain';
+  // A chapter's own time is when its event began, which the picture may show only later.
+  const heading = chapter ? `The nodes at ${tickText(Math.round(chapter.at))} s, and the chain` : 'The chain';
   return [{ title: 'Run', heading, hint: 'Point at the chart for its values.', draw }];
 };
 

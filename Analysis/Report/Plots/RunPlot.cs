@@ -9,17 +9,12 @@ namespace FlowSim.Analysis.Report.Plots;
 /// <summary>One run on a slide: all nodes before, at and after its key event, above the chain's progress.</summary>
 internal sealed record RunPlot(PlayedRun Played) : Picture
 {
-    private const double Edge = 36, Left = 196, Gap = 36, GridHeight = 340, ChartHeight = 150, RoleGap = 9;
+    private const double Edge = 36, Left = 196, Gap = 36, GridHeight = 340, ChartHeight = 200, RoleGap = 9;
 
-    /// <summary>The height of the epoch's phases and the time axis below the chart.</summary>
-    private const double Foot = 100;
-
-    /// <summary>The height of a row of periods.</summary>
-    private const double Strip = 28;
+    /// <summary>The room for the time axis below the chart.</summary>
+    private const double Foot = 90;
 
     private const float Large = 30, Small = 19;
-
-    private static readonly Color Rule = Color.FromHex("#dde1e7");
 
     /// <summary>16:9, unless long texts need more.</summary>
     public override int Height => PlotCanvas.HeightOf(Draw);
@@ -72,11 +67,9 @@ internal sealed record RunPlot(PlayedRun Played) : Picture
             Edge, y + 2, Width - 2 * Edge, Small, Soft);
         NodeGlyphs glyphs = new(canvas, Played.Images);
         y = glyphs.Legend(Edge, Panels(canvas, glyphs, y) + 22, Small) + 36;
-        TimeStrip[] strips = RunPicture.StripsOf(Played);
-        double foot = Foot + Strip * strips.Length;
-        int height = (int)Math.Max(Width * 9 / 16, y + ChartHeight + foot);
-        Chart(canvas, strips, y, height - foot);
-        return height;
+        TimeChart progress = Progress();
+        double height = Math.Max(ChartHeight, Width * 9 / 16 - y - Foot - TimePlot.Strip * progress.Strips.Count);
+        return Math.Max(Width * 9 / 16, (int)TimePlot.DrawPane(canvas, progress, (Edge, y, Width - 2 * Edge, height)));
     }
 
     /// <summary>Draws the nodes at each moment, and returns where the captions end.</summary>
@@ -146,72 +139,18 @@ internal sealed record RunPlot(PlayedRun Played) : Picture
         }
     }
 
-    /// <summary>Draws the finalized and the sealed height over time, above the waves, stalls and epoch phases.
-    /// </summary>
-    private void Chart(PlotCanvas canvas, TimeStrip[] strips, double top, double bottom)
+    /// <summary>The report's chart of the heights, with the epoch's phases and the numbers of the moments.</summary>
+    private TimeChart Progress()
     {
-        const double Right = Width - Edge - 170;
-        RecordedTimeline course = Played.Course!;
-        double seconds = Math.Max(0.001, Played.End.TotalSeconds), most = Math.Max(4, course.Finalized.Last);
-        double real = seconds * (Played.Clock?.Factor ?? 1);
-        (string unit, double size) = real < CompressionText.HoursFrom.TotalSeconds ? ("s", 1) : ("h", 3600);
-        double foot = bottom;
-        foreach (TimeStrip strip in strips)
-        {
-            canvas.Write(strip.Label, Left - 14, foot + 18, Alignment.MiddleRight, Small, Soft);
-            foreach (TimeBand band in strip.Bands)
-                Band(band.From, band.Until, foot, strip.IsOfStalls ? Warn : Rule, band.Label);
-            foot += Strip;
-        }
-
+        TimeChart heights = RunPicture.Draw(Played)!.Progress;
         IReadOnlyList<EpochPeriod> epochs = Played.Epochs();
-        foreach ((int i, EpochPeriod one) in epochs.Index())
+        IEnumerable<TimeBand> phases = epochs.Select((one, i) => new TimeBand(
+            one.From.TotalSeconds, (epochs.ElementAtOrDefault(i + 1)?.From ?? Played.End).TotalSeconds, one.Label));
+        return heights with
         {
-            SimTime until = epochs.ElementAtOrDefault(i + 1)?.From ?? Played.End;
-            Band(one.From.TotalSeconds, until.TotalSeconds, foot, Rule, one.Text, one.Label);
-        }
-
-        foreach (double tick in ValueAxis.Round(0, most, 4))
-        {
-            canvas.Line(Left, Y(tick), Right, Y(tick), Rule, 1);
-            canvas.Write(Invariant($"{tick:N0}"), Left - 14, Y(tick), Alignment.MiddleRight, Small, Soft);
-        }
-
-        foreach (double at in ValueAxis.Round(0, real / size, 10).Select(tick => tick * size * seconds / real))
-            canvas.Write(Invariant($"{(Played.Clock?.Real(at) ?? at) / size:#,0.#}"),
-                Left + (Right - Left) * at / seconds, foot + 50, Alignment.MiddleCenter, Small, Soft);
-        canvas.Write($"time since the start of the run ({unit})", (Left + Right) / 2, foot + 76,
-            Alignment.MiddleCenter, Small, Soft);
-        canvas.Write("block height", Left - 100, (top + bottom) / 2, Alignment.MiddleCenter, Small, Soft)
-            .LabelRotation = -90;
-        double label = Math.Min(bottom - 26, Y(course.Finalized.Last));
-        Curve(course.Finalized, "finalized", New, 6, label);
-        if (Played.HasPipeline) Curve(course.Sealed, "sealed", Warn, 3, Math.Max(label + 26, Y(course.Sealed.Last)));
-        foreach ((int i, Chapter moment) in Moments.Index())
-        {
-            canvas.Line(X(moment.ShownAt), top - 6, X(moment.ShownAt), bottom, Ink, 1.5f);
-            Badge(canvas, i, X(moment.ShownAt), top - 20);
-        }
-
-        double X(SimTime at) => Left + (Right - Left) * at.TotalSeconds / seconds;
-
-        double Y(double height) => bottom - (bottom - top) * height / most;
-
-        void Band(double from, double until, double above, Color color, params string[] labels)
-        {
-            double left = Left + (Right - Left) * from / seconds, right = Left + (Right - Left) * until / seconds;
-            canvas.Box(left + 1, right - 1, above + 6, above + Strip + 2, color);
-            if (labels.FirstOrDefault(one => EmbeddedFont.WidthOf(one, 16) + 6 < right - left) is [_, ..] fitting)
-                canvas.Write(fitting, (left + right) / 2, above + 18, Alignment.MiddleCenter, 16, Ink);
-        }
-
-        void Curve(StepSeries series, string name, Color color, float width, double y)
-        {
-            const int Points = 600;
-            canvas.Path([.. Enumerable.Range(0, Points + 1)
-                .Select(i => SimTime.Zero + (Played.End - SimTime.Zero).Times(i, Points))
-                .Select(at => (X(at), Y(series.At(at))))], color, width);
-            canvas.Write(Invariant($"{name} {series.Last:N0}"), Right + 12, y, Alignment.MiddleLeft, Small, color);
-        }
+            Strips = [.. heights.Strips, new TimeStrip("epoch", [.. phases])],
+            Bands = [.. Moments.Select(one => one.ShownAt.TotalSeconds)
+                .Select((at, i) => new TimeBand(at, at, Invariant($"({i + 1})")))],
+        };
     }
 }

@@ -4,27 +4,36 @@ using ScottPlot;
 namespace FlowSim.Analysis.Report.Plots;
 
 /// <summary>Directly labelled lines over time.</summary>
-internal sealed record TimePlot(string Title, TimeChart Chart) : ChartPicture
+/// <param name="Charts">They stand one below the other.</param>
+internal sealed record TimePlot(string Title, params IReadOnlyList<TimeChart> Charts) : ChartPicture
 {
-    private static readonly Color ZoneFill = NodeGlyphs.Soft.WithAlpha(0.12), OldImage = Color.FromHex("#6f9fd6");
+    /// <summary>The height of a row of periods.</summary>
+    public const double Strip = Line + 6;
 
-    internal override IEnumerable<string> Footnotes => Chart.Notes;
+    private static readonly Color ZoneFill = NodeGlyphs.Soft.WithAlpha(0.12), OldImage = Color.FromHex("#6f9fd6"),
+        PeriodFill = Color.FromHex("#dde1e7");
 
-    /// <summary>Draws a chart without its strips into a box, and returns where its time axis ends.</summary>
+    internal override IEnumerable<string> Footnotes => Charts.SelectMany(chart => chart.Notes);
+
+    /// <summary>Draws a chart's lines into a box, above its strips, and returns where its time axis ends.</summary>
+    /// <param name="margin">The least room for the labels on the left.</param>
     public static double DrawPane(
-        PlotCanvas canvas, TimeChart chart, (double Left, double Top, double Width, double Height) box)
+        PlotCanvas canvas, TimeChart chart, (double Left, double Top, double Width, double Height) box,
+        double margin = 0)
     {
-        IEnumerable<double> values = chart.Lines.SelectMany(line => line.Points, (_, point) => point[1]);
-        Scale y = new(values.Concat(chart.Spans), box.Top + box.Height, box.Top);
-        Scale x =
-            new([chart.From, chart.Until], box.Left + y.MarginFor(chart.Axis), box.Left + box.Width - 20, room: 0);
+        Scale y = ValueScale(chart, box.Top + box.Height, box.Top);
+        margin = chart.Strips.Select(strip => PlotCanvas.WidthOf(strip.Label) + 14)
+            .Append(margin).Append(y.MarginFor(chart.Axis)).Max();
+        Scale x = new([chart.From, chart.Until], box.Left + margin, box.Left + box.Width - 20, room: 0);
         y.DrawUp(canvas, chart.Axis, x.From, x.To);
-        double end = x.DrawAcross(canvas, chart.TimeAxis, y.To, y.From, x.To - x.From);
+        double end = x.DrawAcross(canvas, chart.TimeAxis, y.To, y.From + Strip * chart.Strips.Count, x.To - x.From);
+        foreach ((int i, TimeStrip strip) in chart.Strips.Index()) DrawStrip(canvas, strip, x, y.From + Strip * i + 3);
         PointLabels labels = new(canvas, x, y, chart.Callouts.Select(one => (x.At(one.At), y.At(one.Value))));
         DrawShades(canvas, chart, x, y);
         foreach (TimeLine line in chart.Lines)
         {
-            (double X, double Y)[] corners = [.. line.Points.Select(point => (x.At(point[0]), y.At(point[1])))];
+            (double X, double Y)[] corners =
+                [.. line.Points.Select(point => (x.At(point[0]), y.At(Cut(chart, point))))];
             labels.Avoid(corners);
             DrawLine(canvas, corners, line.Pen);
         }
@@ -45,14 +54,45 @@ internal sealed record TimePlot(string Title, TimeChart Chart) : ChartPicture
 
     private protected override double Paint(PlotCanvas canvas)
     {
-        double top = canvas.Paragraph(Chart.Name is "" ? Title : $"{Title}: {Chart.Name}", Edge, 8, Across) + 12;
-        return DrawPane(canvas, Chart, (Edge, top, Across, 620)) + 8;
+        double y = 8;
+        foreach (TimeChart chart in Charts)
+        {
+            y = canvas.Paragraph(chart.Name is "" ? Title : $"{Title}: {chart.Name}", Edge, y, Across) + 12;
+            TimeChart[] panes = [chart, .. chart.Below];
+            double height = Math.Max(300, 620 / (panes.Length * Charts.Count));
+            double margin = panes.Max(pane => ValueScale(pane, height, 0).MarginFor(pane.Axis));
+            foreach (TimeChart pane in panes) y = DrawPane(canvas, pane, (Edge, y, Across, height), margin) + 8;
+        }
+
+        return y;
+    }
+
+    private static double Cut(TimeChart chart, double[] point) => Math.Min(point[1], chart.Ceiling ?? point[1]);
+
+    private static Scale ValueScale(TimeChart chart, double bottom, double top) => new(
+        chart.Lines.SelectMany(line => line.Points, (_, point) => Cut(chart, point)).Concat(chart.Spans), bottom, top);
+
+    private static void DrawStrip(PlotCanvas canvas, TimeStrip strip, Scale x, double top)
+    {
+        canvas.Write([strip.Label], x.From - 10, top, Alignment.UpperRight);
+        foreach (TimeBand band in strip.Bands)
+        {
+            (double left, double right) = (x.At(band.From), x.At(band.Until));
+            canvas.Box(left + 1, right - 1, top, top + Line, strip.IsOfStalls ? NodeGlyphs.Warn : PeriodFill);
+            if (band.Label is not "" && PlotCanvas.WidthOf(band.Label) + 6 < right - left)
+                canvas.Write([band.Label], (left + right) / 2, top, Alignment.UpperCenter);
+        }
     }
 
     private static void DrawShades(PlotCanvas canvas, TimeChart chart, Scale x, Scale y)
     {
         foreach (TimeBand band in chart.Bands)
+        {
             canvas.Box(x.At(band.From), x.At(band.Until), y.To, y.From, NodeGlyphs.Warn.WithAlpha(0.18));
+            // An instant has no width.
+            canvas.Line(x.At(band.From), y.To, x.At(band.From), y.From, NodeGlyphs.Warn, 2);
+        }
+
         if (chart.Zone is not { } zone) return;
         (double bottom, double top) = y.Between(zone.Low, zone.High);
         canvas.Box(x.From, x.To, top, bottom, ZoneFill);
@@ -69,7 +109,7 @@ internal sealed record TimePlot(string Title, TimeChart Chart) : ChartPicture
     {
         if (pen.Colour is { } set) canvas.Curve(corners, set);
         else if (pen == Pen.Chain || pen == Pen.Idle) canvas.Path(corners, NodeGlyphs.Soft, 1.5f);
-        else canvas.Path(corners, pen == Pen.OldImage ? OldImage : InkOf(pen), 7);
+        else canvas.Path(corners, pen == Pen.OldImage ? OldImage : InkOf(pen), pen == Pen.Sealed ? 3 : 7);
     }
 
     private static void DrawMark(PlotCanvas canvas, double x, double y, Pen pen)
@@ -83,6 +123,7 @@ internal sealed record TimePlot(string Title, TimeChart Chart) : ChartPicture
     {
         if (pen.Colour is { } set) return PlotCanvas.ColorOf(set);
         if (pen == Pen.Diverged) return NodeGlyphs.Bad;
+        if (pen == Pen.Sealed) return NodeGlyphs.Warn;
         return pen == Pen.OldImage || pen == Pen.NewImage ? NodeGlyphs.New : NodeGlyphs.Soft;
     }
 }

@@ -145,7 +145,7 @@ internal sealed class SweepTable(ScenarioResult result)
     /// <summary>Names a metric in few words.</summary>
     private string Label(string metric) => MetricCatalogue.Named(metric) switch
     {
-        var known when known == ExposureMetrics.Diverged => "diverged nodes",
+        var known when known == ExposureMetrics.Diverged => "diverged execution nodes",
         var known when known == ExposureMetrics.Starts => "exposed starts",
         var known when known == WindowMetrics.Diverged => "diverged share of all nodes",
         var known when metric != asked.FirstOrDefault() && RateMetrics.Find(metric) is { DependsOnWindow: true } =>

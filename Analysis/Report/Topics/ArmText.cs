@@ -84,9 +84,8 @@ internal sealed class ArmText(ScenarioResult result)
         {
             Praised = [.. claims.Praised, .. today.Take(1).Select(_ => result.BestInFlowGo!.Ranking[0].Set)],
             Alternatives = [.. today],
-            Details = [HasNoPair ? RejoinText.Remedy : null],
             Explanations = [IsOfToday ? downtime.BestChange() : null],
-            Provisos = [("seeds", IsDecided || HasNoPair ? null : Advice(readout))],
+            Provisos = [("seeds", IsDecided || HasNoPair ? null : NoVerdictText.OnSeeds(result, decision))],
         };
     }
 
@@ -211,49 +210,9 @@ internal sealed class ArmText(ScenarioResult result)
 
     /// <summary>Whether the answer says that more seeds cannot decide.</summary>
     public bool IsBeyondSeeds => !IsDecided
-        && (IsCensored(result.Decision!) || !NeedsSeeds(new Readout(result, result.Decision!)));
+        && (NoVerdict.Find(result, result.Decision!).IsCensored || !NeedsSeeds(new Readout(result, result.Decision!)));
 
     private bool NeedsSeeds(Readout readout) => readout.NeedsSeeds || result.BestInFlowGo?.SeedsNeeded is not null;
-
-    /// <summary>Whether censoring prevents the comparison of the best arms.</summary>
-    private static bool IsCensored(Decision decision) => decision.Open.Any(one => one.Verdict is Claim.Incomplete);
-
-    private bool IsCensoredByHalts(Contrast contrast) =>
-        contrast.Verdict is Claim.Incomplete && InconclusiveText.HasHalts(result, contrast);
-
-    /// <summary>Whether no seed can separate the sets in the main metric, and none did in another.</summary>
-    private bool IsMainMetricFixed => result.Verdicts.Any() && result.Verdicts.All(one =>
-        one.Metric == MainMetric(result) ? one.CannotDiffer : one.Higher + one.Lower == 0);
-
-    private string Advice(Readout readout) => result.Decision! switch
-    {
-        var decision when IsCensored(decision) && CompressionText.Hidden(result, MainMetric(result)) is not null =>
-            "More seeds cannot rank the sets. Use 'time-compression: 1'.",
-        var decision when IsCensored(decision) && UnfinishedFindings.Censors(result) =>
-            $"More seeds cannot rank the sets. Write {NeededDuration.Of(result)}.",
-        var decision when decision.Open.Any(one => InconclusiveText.WithoutCases(one) is not null) =>
-            "Give every set such starts, or name another metric under 'decides'.",
-        var decision when decision.Open.Any(IsCensoredByHalts) =>
-            "More seeds cannot rank the sets. Remove the cause of the halts, or write 'decides: [halted]'.",
-        var decision when decision.Open.Any(one => InconclusiveText.NeverSettles(result, one)) =>
-            $"More seeds cannot rank the sets, as {BoundText.NeverSettles}. Name another metric under 'decides'.",
-        var decision when IsCensored(decision) =>
-            "More seeds cannot rank the sets. Lengthen 'duration', or name another metric under 'decides'.",
-        _ when IsMainMetricFixed => $"The sets cannot differ in {result.Labelled(MainMetric(result)).Called}, "
-            + "whatever the seed.",
-        _ when !NeedsSeeds(readout) => "More seeds narrow the intervals.",
-        { FewestSeeds: var fewest } when result.Seeds < fewest => Invariant($"Use at least {fewest} seeds."),
-        _ when Unconfirmed().FirstOrDefault() is { } why => why,
-        { Forecast.Telling.SeedsToDecide: { } needed } => Invariant($"About {needed} seeds should decide."),
-        _ => "Rare differences need more seeds to show.",
-    };
-
-    /// <summary>Explains why a difference from the baseline has no verdict although its CI excludes 0.</summary>
-    private IEnumerable<string> Unconfirmed() =>
-        from contrast in result.Verdicts.Where(one => one.Reference == result.Sets[0] && one.IsOpenOffZero)
-            .OrderByDescending(one => one.Size).Take(1)
-        select $"The CI of {contrast.Set} excludes 0, but a verdict also allows for the equivalence margin, for "
-            + $"multiple comparisons and for added seeds ({InconclusiveText.Hint(contrast)}).";
 
     /// <summary>Names the two harms between which users must choose, if a set leads only because the incorrect seals
     /// of a rival rule that out, and is significantly worse than the rival otherwise; null if not.</summary>

@@ -28,12 +28,6 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Rea
         return $"{first} {Others(others)} {verb} {Baseline}{Flaws(others)}.";
     }
 
-    /// <summary>It asks for seeds only if the forecast says that they can decide, as Next does.</summary>
-    public static string WhyOnlyLikely(IEnumerable<Contrast> gains) =>
-        gains.Any(one => one is { IsLikely: true, SeedsToDecide: not null })
-            ? "that needs more seeds"
-            : "not significantly";
-
     /// <summary>What the runs suggest if no set is ahead of the baseline; null for nothing.</summary>
     public string? Tendency()
     {
@@ -41,8 +35,11 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Rea
         if (rivals.Select(GainAndLoss).FirstOrDefault(text => text is not null) is { } mixed) return mixed;
         if (Array.FindAll(rivals, IsLikelyBetter) is [_, ..] likely)
         {
+            // It asks for seeds only if the forecast says that they can decide, as Next does.
+            Contrast nearest = likely.SelectMany(standing.ContrastsOf).Where(one => one.IsLikely)
+                .MaxBy(one => one.SeedsToDecide is not null)!;
             return $"{names.Sets(likely)} {(likely is [_] ? "is" : "are")} likely better than {Baseline}, but "
-                + $"{WhyOnlyLikely(likely.SelectMany(standing.ContrastsOf))}.";
+                + $"{Objection(new(OpenReason.OnlyLikely, nearest))}.";
         }
 
         return standing.Trailing is [] ? null : $"{Baseline} is ahead of {names.Sets(standing.Trailing)}.";
@@ -77,30 +74,14 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Rea
     private string Others(string[] sets) =>
         sets.Length > MostNamed ? Strings.Count(sets.Length, "other set") : names.Sets(sets);
 
-    private string IsAhead(string set)
-    {
-        Contrast[] versus = standing.ContrastsOf(set);
-        string claim = $"{names.Set(set)} is ahead of {Baseline}"
-            + (OutageText.AreRare(result) ? " in typical runs" : "");
-        if (Doubt(set, versus) is { } doubt) return $"{claim}, but {doubt}.";
-        bool isSmall = versus.Where(one => one.IsAhead).All(one => one.IsSmall);
-        return $"{claim}, but {(isSmall ? "so far by less than the margin" : "the gain may be negligible")}.";
-    }
+    private string IsAhead(string set) =>
+        $"{names.Set(set)} is ahead of {Baseline}{(OutageText.AreRare(result) ? " in typical runs" : "")}, but "
+        + $"{Objection(NoVerdict.Find(result, decision, standing.ContrastsOf(set)))}.";
 
-    /// <summary>What else than the size of its gain keeps a set from beating the baseline; null for nothing.</summary>
-    private string? Doubt(string set, Contrast[] versus)
-    {
-        if (Array.Find(versus, one => one.IsSuspect) is { } loss)
-            return $"may be worse in {BlockTitle.Of(result, loss.Metric, loss.Condition)}";
-        if (decision.FailsMore.Any(one => one.Set == set)) return "its upgrade fails more often";
-        return Flaw(set) ?? (versus.Any(one => one.IsGain) ? "takes longer to settle" : null);
-    }
+    private string Objection(NoVerdict why) => new NoVerdictText(result, why, names.Set).Objection;
 
     /// <summary>What would keep a winner from being called best, as a predicate; null for nothing.</summary>
-    private string? Flaw(string set) => LeaderFlaws.Find(result, names, set)
-        ?? (standing.ContrastsOf(set).Any(one => one.HidesOwnValue) && result.Divergence is null
-            ? LeaderFlaws.Censoring(result, set)
-            : null);
+    private string? Flaw(string set) => NoVerdict.Flaw(result, decision, set) is { } flaw ? Objection(flaw) : null;
 
     private string Flaws(string[] sets)
     {

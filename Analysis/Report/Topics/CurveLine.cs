@@ -8,11 +8,36 @@ namespace FlowSim.Analysis.Report;
 /// <param name="Points">From the mildest level to the harshest; words stay as written.</param>
 internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorLevel Level)> Points)
 {
+    /// <summary>The points by their numbers. A word such as <c>none</c> stays at the mild end.</summary>
+    public (string Set, FactorLevel Level)[] Ascending => [.. Points.OrderBy(point =>
+        point.Level.Position ?? (point.Level.IsHigherMilder ? double.PositiveInfinity : double.NegativeInfinity))];
+
+    /// <summary>The lines by which an Answer tells its sets. Sets that can be chosen have lines only along one number,
+    /// as they are otherwise compared cell by cell.</summary>
+    public static CurveLine[] Told(ScenarioResult result)
+    {
+        if (!LatencySubject.DescribesSets(result)) return [];
+        if (result is not { Curve: null, Committees: null }) return All(result);
+        if (NumericFactor(result) is not { } axis) return [];
+        return result.Arms is [] ? Along(result, axis) : All(result);
+    }
+
+    /// <summary>The only factor that varies, if at least two of its levels are numbers; otherwise null.</summary>
+    public static string? NumericFactor(ScenarioResult result)
+    {
+        FactorLevel[][] factors = [.. result.Sets.SelectMany(result.LevelsOf)
+            .Where(level => level.Kind is not FactorKind.Series).DistinctBy(level => (level.Factor, level.Text))
+            .GroupBy(level => level.Factor, (_, same) => same.ToArray()).Where(levels => levels.Length > 1)];
+        return factors is [var only] && only.Count(level => level.IsNumber) > 1 ? only[0].Factor : null;
+    }
+
+    public static string Names(IEnumerable<CurveLine> lines) => Strings.Capped(lines.Select(line => line.Name), "and");
+
     /// <summary>The lines of the sets that were run: along the environment, a node count, or a study's first factor.
     /// </summary>
     public static CurveLine[] All(ScenarioResult result)
     {
-        if (result.Curve is { } curve) return OfEnvironment(result, curve.Axis);
+        if (result.Curve is { } curve) return Along(result, curve.Axis);
         if (result.Committees is { } committees) return OfSizes(result, committees);
         return [.. StudyArm.Lines(result.Arms.Where(arm => result.Sets.Contains(arm.Set))).Select(OfArms)];
 
@@ -37,7 +62,7 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
     private static string Marked(ScenarioResult result, string set, string name) =>
         name is "" || result.IsInFlowGo(set) ? name : name + ArmLabels.NotInFlowGo;
 
-    private static CurveLine[] OfEnvironment(ScenarioResult result, string axis)
+    private static CurveLine[] Along(ScenarioResult result, string axis)
     {
         // A set whose runs all violated an invariant has only a problem.
         HashSet<string?> run = [.. result.Sets, .. result.Problems.Select(one => one.Set)];

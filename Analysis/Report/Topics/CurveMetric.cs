@@ -16,12 +16,19 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
     /// <summary>Null where the levels are not compared with each other.</summary>
     private readonly SweepTrend? trend = result is { Curve: null, Arms.Count: > 0 } ? new(result, metric) : null;
 
-    public CurveEnds[] Ends => field ??=
+    /// <inheritdoc cref="CurveValues.NamesAxis"/>
+    public bool NamesAxis { get; init; } = true;
+
+    private CurveValues[] Curves => field ??=
     [
         .. from condition in Conditions()
            let told = Array.FindAll(lines, line => IsTold(line, condition))
            where told.Length > 0
-           select new CurveEnds(result, told, shown, condition) { Verdict = line => Verdict(line, condition) },
+           select new CurveValues(result, told, shown, condition)
+           {
+               Verdict = line => Verdict(line, condition),
+               NamesAxis = NamesAxis && condition == Measuring[0],
+           },
     ];
 
     /// <summary>The code of the finding whose runs it counts on every line; null for none.</summary>
@@ -29,7 +36,7 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
     {
         get
         {
-            if (Ends is [] || result.OverriddenConditions.Count > 0 || !Ends.All(ends => ends.HasEveryLine))
+            if (Curves is [] || result.OverriddenConditions.Count > 0 || !Curves.All(curve => curve.HasEveryLine))
                 return null;
             return Counted == Tally.DivergedRuns ? "divergence" : Counted?.Code;
         }
@@ -42,7 +49,7 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
 
     public IEnumerable<Prose> Sentences()
     {
-        if (Ends.Length > 0) return Ends.Select(ends => ends.Text());
+        if (Curves.Length > 0) return Curves.Select(curve => curve.Text());
         if (Measuring.Length > 0 && Counted is { } tally)
             return [MetricFormatter.Capitalized(tally.Event) + " in no run within the observed period."];
         if (result.Decides is []) return [Prose.Say($"No run measured {result.Labelled(shown).Called}.")];
@@ -80,6 +87,8 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
     {
         // The verdict on the diverged runs covers the other measures of divergence.
         if (!isFirst && ReadoutLeads.IsOfDivergence(metric)) return "";
+        // The test compares the first written level with the last, which a reader takes for the curve's ends.
+        if (new[] { line.Points[0], line.Points[^1] }.Except([line.Ascending[0], line.Ascending[^1]]).Any()) return "";
         return trend?.Along(line).FirstOrDefault(one => one.Condition == condition) switch
         {
             null or { IsEqual: true } or { CannotDiffer: true } => "",

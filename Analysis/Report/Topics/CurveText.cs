@@ -4,15 +4,25 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>The summary of a sweep of the environment, of a node count or of an upgrade: the verdicts by level, and
-/// then the ends of each line in each deciding metric.</summary>
+/// then each line in each deciding metric.</summary>
 internal sealed class CurveText(ScenarioResult result)
 {
-    private readonly CurveLine[] lines = CurveLine.All(result);
+    private readonly CurveLine[] lines = result.Sweep is null ? CurveLine.All(result) : CurveLine.Told(result);
 
-    private readonly string[] metrics = SweepCurve.ByPeriod(result, Asked(result));
+    private readonly LimitRange limits = new(result);
+
+    /// <summary>False if an earlier line of the Answer has named the factor.</summary>
+    public bool NamesAxis { get; init; } = true;
 
     private CurveMetric[] Told => field ??=
-        [.. metrics.Union(Harms()).Select((metric, i) => new CurveMetric(result, lines, metric, isFirst: i == 0))];
+    [
+        .. SweepCurve.ByPeriod(result, Metrics()).Union(Harms()).Select((metric, i) =>
+            new CurveMetric(result, lines, metric, isFirst: i == 0)
+            { NamesAxis = i == 0 && NamesAxis && !limits.Applies }),
+    ];
+
+    /// <summary>The curve of each deciding metric.</summary>
+    public IEnumerable<Prose> Sentences => Told.SelectMany(metric => metric.Sentences());
 
     private string[] CountedProblems => [.. Told.Select(one => one.CountedProblem).OfType<string>()];
 
@@ -27,11 +37,10 @@ internal sealed class CurveText(ScenarioResult result)
     /// <summary>Sets that differ in a node count.</summary>
     public Claims Of(IReadOnlyList<CommitteeResult> committees)
     {
-        SizeVerdicts sizes = new(result, committees);
-        return WithLines(new(Topic.Study), sizes.Of(lines) ?? ExpectationText.Answer(result)) with
+        return WithLines(new(Topic.Study), limits.Applies ? null : ExpectationText.Answer(result)) with
         {
             Favoured = [.. committees.Where(one => one.Exclusion is null).Select(one => one.Set)],
-            Provisos = [("limits", sizes.Advice())],
+            Provisos = [("limits", SizeAdvice(result, committees))],
             Minor = LimitText.Exclusions(result, [.. committees.Select(one => one.Placed)]),
             Caveats = [ContrastText.Evidence(null, result.Seeds)],
             Tables = [ResultBlocks.Details(result)],
@@ -45,7 +54,8 @@ internal sealed class CurveText(ScenarioResult result)
     {
         SweepTrend trend = new(result, Asked(result).First());
         Contrast? gap = trend.BetweenSets();
-        return WithLines(study, Verdict(gap)) with { Provisos = [("seeds", Advice(gap ?? trend.Steepest))] };
+        string? advice = NoVerdictText.OnSeeds(result, gap ?? trend.Steepest);
+        return WithLines(study, Verdict(gap)) with { Provisos = [("seeds", advice)] };
     }
 
     /// <summary>The curve of an upgrade study, whose own topic has the tables; null without one.</summary>
@@ -65,6 +75,28 @@ internal sealed class CurveText(ScenarioResult result)
         return result.Decides.Prepend(Tally.DivergedRuns.Metric).Distinct();
     }
 
+    /// <summary>How to learn which sizes meet the limits; null if the runs show that.</summary>
+    public static string? SizeAdvice(ScenarioResult result, IReadOnlyList<CommitteeResult> committees)
+    {
+        if (committees.Any(one => one.Exclusion is SetPlace.LimitUnconfirmed))
+            return $"Some limits are not confirmed: {LimitText.Advice(result)}.";
+        if (committees[0].MeetsLimits is not null) return null;
+        string example = committees[0].Varied is Role.Consensus
+            ? "{ metric: epoch-end-error, within: 1s }"
+            : "{ metric: tx-seal-p50, max: 15s }";
+        return $"To see which sizes these settings support, add 'limits', such as {example}.";
+    }
+
+    /// <summary>What the file names comes first. If it ranks no sets, that is the metric of its limit.</summary>
+    private IEnumerable<string> Metrics()
+    {
+        if (limits.Applies && result is { HasDefaultMetric: true, Curve: null or { Levels: [] } })
+            return [limits.Binding.Metric];
+        bool isNamed = CurveLine.NumericFactor(result) is not null
+            && !result.PrimaryMetrics.SequenceEqual(WindowMetrics.Primary);
+        return Asked(result).OrderBy(metric => isNamed && !result.Decides.Contains(metric));
+    }
+
     /// <summary>An upgrade's incorrect seals and halts, which are told whether or not they decide.</summary>
     private IEnumerable<string> Harms()
     {
@@ -76,7 +108,7 @@ internal sealed class CurveText(ScenarioResult result)
     /// <param name="verdicts">Null if the values are the conclusion.</param>
     private Claims WithLines(Claims claims, Prose? verdicts)
     {
-        Prose[] values = [.. Told.SelectMany(metric => metric.Sentences())];
+        Prose[] values = [.. Sentences];
         claims = claims with { ToldProblems = CountedProblems };
         if (verdicts is not null) return claims with { Conclusion = verdicts, Details = values };
         return claims with { Conclusion = values.FirstOrDefault(), Qualifiers = values.Skip(1) };
@@ -120,13 +152,4 @@ internal sealed class CurveText(ScenarioResult result)
         return $"{names.Set(gap.Set)} differs significantly from {names.Set(gap.Reference)} in "
             + $"{names.Metric(gap.Metric)}{MetricFormatter.Under(gap, result)}.";
     }
-
-    /// <summary>What more seeds can do; null with a verdict.</summary>
-    private static string? Advice(Contrast? change) => change switch
-    {
-        null or { IsSignificant: true } or { IsEqual: true, Difference.Value: 0 } => null,
-        { IsOpenOffZero: true } =>
-            $"Significance also allows for all other pairs of sets ({InconclusiveText.Hint(change)}).",
-        _ => InconclusiveText.Advice(change),
-    };
 }

@@ -51,15 +51,27 @@ internal sealed class CurveVerdicts(ScenarioResult result, CurveProblems problem
                 + Joined(level.Result.PrimaryMetrics.Select(name => result.Labelled(name).Called), "and"),
             DecisionOutcome.NoneEligible => $"every set halts{(result.Limits is [] ? "" : " or breaks a limit")}",
             DecisionOutcome.Unranked when decision.FalseGains is [var gain, ..] =>
-                $"no set wins, as {Named([gain.Set])} has a lower latency on a slower network",
+                $"no set wins: {Worded(new(OpenReason.SlowerNetwork, gain))}",
             DecisionOutcome.Unranked => "the sets differ, but the metric has no preferred direction",
-            _ when ReadoutLeads.StartsFromBaseline(result, decision) && decision.Standing.Candidate is { } candidate
-                && level.Result.MayBeBest(candidate) && InconclusiveText.Obstacle(level.Result, decision) is null =>
-                $"{Named([candidate])} {(decision.Standing.Improvers is [] ? "is ahead of" : "beats")} "
-                    + $"{Named([decision.Standing.Baseline])}, but the runs do not show which set is best",
-            _ => "the runs do not show which set is best"
-                + (decision.At(SetPlace.Beaten) is [_, ..] beaten ? $", but it is not {Named(beaten, "or")}" : ""),
+            _ => Open(),
         };
+
+        string Open()
+        {
+            var why = NoVerdict.Find(level.Result, decision);
+            BaselineStanding standing = decision.Standing;
+            if (!why.IsObstacle && standing.Improvers is [var better, ..] && level.Result.MayBeBest(better))
+                return $"{Named([better])} beats {Named([standing.Baseline])}, but is not shown to be best";
+            IReadOnlyList<string> beaten = decision.At(SetPlace.Beaten);
+            return Worded(why) + (beaten is [] ? "" : $"; {Named(beaten)} {(beaten is [_] ? "is" : "are")} beaten");
+        }
+
+        string Worded(NoVerdict why) => new NoVerdictText(level.Result, why, set => Named([set]))
+        {
+            Rivals = () => decision.At(SetPlace.Unbeaten) is { Count: > 1 } tied && tied.Count < level.Sets.Count
+                ? Named(tied)
+                : "the sets",
+        }.Statement();
 
         string Named(IEnumerable<string> sets, string word = "and") => Capped(sets.Select(set =>
             CurveLine.NameOf(result, set, own => own.Kind is FactorKind.Choice or FactorKind.Series)), word);
@@ -68,7 +80,8 @@ internal sealed class CurveVerdicts(ScenarioResult result, CurveProblems problem
         {
             string typically = decision.Gains is [var gain, ..] ? ContrastText.InTypicalRuns(gain) : "";
             if (decision.Gains.Select(one => PeriodMetrics.Find(one.Metric)?.Period).Distinct().ToArray()
-                is [{ } period]) typically = $" {PeriodMetrics.When(period)}{typically}";
+                is [{ } period] && !SamplePeriods.AreWholeRuns(level.Result))
+                typically = $" {PeriodMetrics.When(period)}{typically}";
             string[] leaders = [.. decision.Winners.Union(decision.NotRuledOut)];
             if (leaders is not [var only]) return $"{Named(leaders)} share the lead{typically}";
             int outside = decision.Ranking.Count(one => one.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed);
@@ -77,7 +90,7 @@ internal sealed class CurveVerdicts(ScenarioResult result, CurveProblems problem
                 .Where(one => one.Contrast.Set == only && one.Kind is DrawbackKind.Worse or DrawbackKind.RareHarm)
                 .Where(one => !DrawbackSummary.IsMechanism(one.Contrast.Metric))
                 .Select(one => result.Labelled(one.Contrast.Metric).Called).Distinct()];
-            bool isBest = symptoms is "" && !InconclusiveText.IsLeaderCensored(level.Result, decision);
+            bool isBest = symptoms is "" && !NoVerdict.IsOnlyBound(level.Result, decision, only);
             string despite = problems.Names(only) ? " despite its problem" : $" ({symptoms})";
             if (outside == decision.Ranking.Count - 1)
                 return $"only {Named(leaders)} is shown to meet the limits{(symptoms is "" ? "" : despite)}";

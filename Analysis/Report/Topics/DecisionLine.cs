@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Result;
-using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
@@ -37,7 +36,7 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
     public string Text()
     {
         if (decision.Outcome is DecisionOutcome.NoneEligible) return Sentence("no set qualifies");
-        if (InconclusiveText.Obstacle(result, decision) is { } obstacle) return NoVerdict(obstacle);
+        if (Why.IsObstacle) return Open();
         if (IsAboutBaseline) return AboutBaseline();
         if (decision.Outcome is DecisionOutcome.Winner) return Winners();
         if (leaders is [var only] && decision.At(SetPlace.Unbeaten).Except(leaders).ToArray() is [_, ..] others)
@@ -46,16 +45,26 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
         {
             DecisionOutcome.TradeOff => Sentence($"it is a trade-off between {InRankOrder()}"),
             DecisionOutcome.Equivalent => Equivalents(),
-            DecisionOutcome.Unranked when Slower() is { } slower => Sentence($"no set wins: {slower}"),
+            DecisionOutcome.Unranked when decision.FalseGains is [var gain, ..] =>
+                Sentence($"no set wins: {Worded(new(OpenReason.SlowerNetwork, gain)).Statement()}"),
             DecisionOutcome.Unranked => Sentence("the sets differ, but no direction is better"),
-            _ => NoVerdict(Reason()),
+            _ => Open(),
         };
     }
 
     /// <param name="clause">It does not begin with a set's name, which must keep its case.</param>
     private string Sentence(string clause) => $"{MetricFormatter.Capitalized(Scope + clause)}.";
 
-    private string NoVerdict(string reason) => IsInFlowGo ? Sentence(reason) : $"No verdict: {reason}.";
+    private NoVerdict Why => field ??= NoVerdict.Find(result, decision);
+
+    /// <summary>After a line about the baseline, a reason is a sentence of its own.</summary>
+    private NoVerdictText Worded(NoVerdict why) => new(result, why, names.Set)
+    {
+        Rivals = () => leaders.Length == result.Sets.Count ? "the sets" : names.Sets(leaders),
+        IsFirst = IsAboutBaseline && !why.IsObstacle,
+    };
+
+    private string Open() => $"{(IsInFlowGo ? Scope : "No verdict: ")}{Worded(Why).Statement()}.";
 
     private string InRankOrder() => OverrideText.Named(leaders, names.Set);
 
@@ -65,7 +74,7 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
         if (decision.Standing.Candidate is not { } candidate)
         {
             string opening = Sentence($"no set is shown to beat {names.Set(decision.Standing.Baseline)}");
-            return $"{opening} {line.Tendency() ?? $"{Reason()}."}";
+            return $"{opening} {line.Tendency() ?? $"{Worded(Why).Statement()}."}";
         }
 
         if (HindranceAmongRivals() is not { } hindrance) return Scope + line.About(candidate, explained: []);
@@ -81,7 +90,8 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
     {
         if (decision is { Outcome: DecisionOutcome.Winner } or { Open: [], Gains: [] }) return null;
         string baseline = decision.Standing.Baseline;
-        return decision.Leader == baseline || decision.Reference == baseline ? null : Hindrance();
+        if (decision.Leader == baseline || decision.Reference == baseline) return null;
+        return Why.NeedsSeeds || Why.Reason is OpenReason.SlowerNetwork ? null : Worded(Why).Statement();
     }
 
     private string Equivalents()
@@ -123,9 +133,8 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
         if (decision.Ranking.Count == 1) return Sentence($"only {name} remains");
         if (decision.Ranking.Count(one => one.IsEligible) == 1) return Sentence($"only {name} {Qualifies()}");
         if (Diverges(set)) return $"{Scope}{name} leads{AmongEligible()}{Proviso()}, although its nodes diverge.";
-        if (LeaderFlaws.Find(result, names, set) is { } flaw) return $"{Scope}{name} leads, but {flaw}.";
-        if (InconclusiveText.IsLeaderCensored(result, decision))
-            return $"{Scope}{name} leads, but {LeaderFlaws.Censoring(result, set)}.";
+        if (NoVerdict.Flaw(result, decision, set) is { } flaw)
+            return $"{Scope}{name} leads, but {Worded(flaw).Objection}.";
         return $"{Scope}{name} is best{AmongEligible()}{Proviso()}.";
     }
 
@@ -146,75 +155,4 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
     }
 
     private string Proviso() => Proviso(result, [.. decision.Gains, .. decision.Open]);
-
-    /// <summary>Why the two most telling sets are not separated.</summary>
-    private string Reason()
-    {
-        if (Hindrance() is { } hindrance) return hindrance;
-        if (Likely() is { } likely)
-            return $"{Ahead(likely, "is likely better than")}, but {BaselineLine.WhyOnlyLikely([likely])}";
-        if (Slower() is { } slower) return slower;
-        if (decision.Open.All(one => one.IsSmall)) return $"{Pair()} so far differ by less than the equivalence margin";
-        return $"{Count(result.Seeds, "seed")} cannot separate {Rivals()}";
-    }
-
-    /// <summary>A reason other than noise or a small difference; null for none.</summary>
-    private string? Hindrance()
-    {
-        if (RejoinText.LeavesNoPair(result, leaders))
-            return $"{(AreAllRivals ? Begun(Rivals()) : Rivals())} cannot be compared";
-        if (decision is { Open: [], Gains: [] }) return Begun("no deciding metric") + " can compare the sets";
-        if (decision.Open.FirstOrDefault(IsCensored) is { } censored)
-        {
-            return $"{Begun("the runs")} cannot separate {Rivals()}, because "
-                + InconclusiveText.WhyIncomplete(result, censored);
-        }
-
-        if (decision.Open.FirstOrDefault(IsAheadByStalls) is { } stalling)
-            return $"{Ahead(stalling, "looks better than")}, but stalls for longer";
-        if (decision.Gains is [var gain, ..]) return $"{Ahead(gain, "is ahead of")}, but {Doubt()}";
-        return decision.Open.All(one => one.CannotDiffer) ? $"{Pair()} cannot differ in the deciding metrics" : null;
-    }
-
-    /// <summary>The first words of a reason, which is a sentence of its own after a line about the baseline.
-    /// </summary>
-    private string Begun(string words) => IsAboutBaseline ? MetricFormatter.Capitalized(words) : words;
-
-    private string? Slower() => decision.FalseGains is [var gain, ..]
-        ? $"{names.Set(gain.Set)} has a lower latency than {names.Set(gain.Reference)}, but is the slower network"
-        : null;
-
-    private static bool IsAheadByStalls(Contrast one) =>
-        one.MedianGain != 0 && (one.IsSignificant || one is { IsLikely: true, HidesHarm: true });
-
-    private static bool IsCensored(Contrast one) => one.Verdict is Claim.Incomplete || one.HidesOwnValue;
-
-    /// <summary>What keeps a set with a significant gain from winning.</summary>
-    private string Doubt()
-    {
-        if (decision.Open.FirstOrDefault(one => one.IsSuspect) is { } loss)
-            return $"may be worse in {BlockTitle.Of(result, loss.Metric, loss.Condition)}";
-        return decision.FailsMore.Any(one => one.Set == decision.Leader) ? "its upgrade fails more often"
-            : "takes longer to settle";
-    }
-
-    /// <summary>A likely gain that no suspected loss offsets; null for none.</summary>
-    private Contrast? Likely()
-    {
-        Contrast[] both = [.. decision.Open, .. decision.Open.Select(one => one.Reversed)];
-        return Array.Find(both, gain => gain is { IsLikely: true, MedianGain: > 0 } && result.MayBeBest(gain.Set)
-            && !both.Any(other => other.Set == gain.Set && other.IsSuspect));
-    }
-
-    private string Ahead(Contrast pair, string relation)
-    {
-        if (pair.MedianGain < 0) pair = pair.Reversed;
-        return $"{names.Set(pair.Set)} {relation} {names.Set(pair.Reference)}";
-    }
-
-    private string Pair() => names.Sets([decision.Leader!, decision.Reference!]);
-
-    private bool AreAllRivals => leaders.Length == result.Sets.Count;
-
-    private string Rivals() => AreAllRivals ? "the sets" : names.Sets(leaders);
 }

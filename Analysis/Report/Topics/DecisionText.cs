@@ -30,23 +30,20 @@ internal static class DecisionText
         if (decision is null && asked is null) return claims with { Conclusion = Undecided(result) };
         if (decision is null) return claims with { Conclusion = asked, Details = [Undecided(result)] };
 
-        ThresholdText? swept = result.Sweep is { } sweep ? new(result, sweep, decision) : null;
-        Prose? threshold = swept?.Opening();
         // If only one set meets the limits, the decision says that.
         bool asksForLimits = result.HasDefaultMetric && decision.Ranking.Count(set => set.IsEligible) > 1;
         bool favoursEligible = asked is not null || asksForLimits;
-        if (asksForLimits && threshold is null) asked ??= LimitText.Answer(marked, marked.Decision!);
+        if (asksForLimits && !new LimitRange(result).Applies) asked ??= LimitText.Answer(marked, marked.Decision!);
         Readout readout = new(result, decision);
         claims = asked is null ? readout.AddedTo(claims)
             : claims with { Conclusion = asked, Details = [readout.Text(hasLimits: !result.HasDefaultMetric)] };
         return claims with
         {
-            Opening = threshold,
-            Details = [swept?.RangeEnd()],
+            Details = [SweepOpening.RangeEnd(result, decision)],
             Favoured = favoursEligible ? [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)]
                 : Favoured(result, decision),
             Praised = [.. claims.Praised, .. result.Sweep?.Thresholds ?? [], .. Commended(result, decision)],
-            Provisos = [DefaultMetric(result), ("seeds", InconclusiveText.Advice(result, decision))],
+            Provisos = [DefaultMetric(result), ("seeds", NoVerdictText.OnSeeds(result, decision))],
             Minor = LimitText.Exclusions(result, decision.Ranking),
         };
     }

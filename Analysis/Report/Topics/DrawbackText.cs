@@ -37,7 +37,7 @@ internal static class DrawbackText
         return Say($"{start}{names.Subject} {ContrastText.Values(contrast)} with {contrast.Reference}{where} (")
             + ContrastText.Gap(contrast)
             + (drawback.Kind is not DrawbackKind.NotSignificant ? ")."
-                : InconclusiveText.Hint(contrast) is { } hint ? $"; {ContrastText.Word(contrast)}: {hint})."
+                : NoVerdictText.Hint(contrast) is { } hint ? $"; {ContrastText.Word(contrast)}: {hint})."
                 : $"; {ContrastText.Word(contrast)}).");
     }
 }

@@ -19,17 +19,6 @@ internal static class HeldRolloutText
         group new Hold(sample.Scope.Set!, run, rollout) by rollout with { Restarted = 0 } into same
         select Sentence(result, [.. same]);
 
-    /// <summary>Why two sets cannot be compared, as a clause; null unless the rollout of one is held up.</summary>
-    public static string? Obstacle(ScenarioResult result, Contrast contrast) =>
-        ((string[])[contrast.Set, contrast.Reference])
-            .Where(set => KeyMetricText.RunsOf(result, set, contrast.Condition).Any(run => run.HeldRollouts is not []))
-            .ToArray() is [_, ..] held
-            ? Obstacle(held)
-            : null;
-
-    public static string Obstacle(string[] sets) =>
-        $"the rollout of {OverrideText.Named(sets)} waits for a node that does not catch up";
-
     private static string Sentence(ScenarioResult result, Hold[] same)
     {
         HeldRollout rollout = same[0].Rollout;

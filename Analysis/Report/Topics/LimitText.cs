@@ -41,6 +41,7 @@ internal static class LimitText
     /// </summary>
     public static IEnumerable<string> Standings(ScenarioResult result, Decision decision, ReadoutNames names)
     {
+        LimitRange range = new(result);
         if (Reasons(place => place >= SetPlace.BreaksLimit) is [_, ..] ruledOut) yield return $"Ruled out: {ruledOut}";
         if (Reasons(place => place is SetPlace.LimitUnconfirmed) is [_, ..] open)
             yield return $"Not shown to qualify: {open}";
@@ -48,7 +49,8 @@ internal static class LimitText
         if (breaking is not []) yield return $"Some runs break a limit with {names.Sets(breaking)}.";
 
         string Reasons(Func<SetPlace, bool> isListed) => string.Join("; ", decision.Ranking
-            .Where(one => isListed(one.Place)).GroupBy(one => Reason(result, one), one => one.Set)
+            .Where(one => isListed(one.Place) && (one.Place > SetPlace.BreaksLimit || !range.Tells(one.Set)))
+            .GroupBy(one => Reason(result, one), one => one.Set)
             .Select(same => $"{(same.Count() == result.Sets.Count ? "every set" : names.Sets(same))} ({same.Key})"));
     }
 

@@ -17,7 +17,7 @@ internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
     private Claims Sentences()
     {
         string? baselines = lowest.VersusOwn is null ? null
-            : $"The Answer compares with the scenario's own values. Tables and charts compare with {result.Sets[0]}.";
+            : $"The baseline is the scenario's own values. The data files compare with {result.Sets[0]}.";
         Claims claims = new(Topic.Sweep)
         {
             MayLead = false,

@@ -12,6 +12,15 @@ internal static class PeriodClaims
     public static Claims Of(ScenarioResult result)
     {
         Claims claims = new(Topic.Impact) { MayLead = false, Caveats = [("schedule", UnjudgedSchedule(result))] };
+        if (OfWholeRun(result) is [_, ..] asked)
+        {
+            string have = asked is [_] ? "has" : "have";
+            return claims with
+            {
+                Qualifiers = [$"No set is disturbed, so {Joined(asked, "and")} {have} the whole run's value."],
+            };
+        }
+
         if (SamplePeriods.All(result) is not [_, ..] samples) return claims;
         if (!ShortRuns.Matter(result))
             return claims with { Tables = result.Subject.IsOfUpgrade() ? PeriodTable.Of(result, samples) : [] };
@@ -23,6 +32,13 @@ internal static class PeriodClaims
                 .Select(same => ("period", (Prose?)(Times(result, [.. same]) + Lengths([.. same])))),
         };
     }
+
+    /// <summary>The metrics with a period that the scenario names, although no set is disturbed.</summary>
+    public static string[] OfWholeRun(ScenarioResult result) =>
+    [
+        .. result.PrimaryMetrics.Union(result.Bounds.Select(one => one.Metric))
+            .Where(metric => PeriodMetrics.Find(metric) is not null && SamplePeriods.AreWholeRuns(result)),
+    ];
 
     /// <summary>The latencies of a single run, if they are its subject.</summary>
     public static IEnumerable<Prose> OfOneRun(ScenarioResult result) =>

@@ -10,7 +10,7 @@ internal sealed class Readout(ScenarioResult result, Decision decision)
 {
     private readonly MetricLead[] leads = [.. ReadoutLeads.Of(result, decision)];
 
-    public ReadoutNames Names { get; } = new(result);
+    public ReadoutNames Names { get; } = new(result) { LacksKey = !new LimitRange(result).Applies };
 
     /// <summary>Whether some set is significantly better than another in some metric.</summary>
     public bool HasVerdict => leads.Any(lead => lead.Wins.Any());
@@ -37,7 +37,7 @@ internal sealed class Readout(ScenarioResult result, Decision decision)
         {
             Conclusion = lines[0],
             Qualifiers = lines.Skip(1),
-            Evidence = gains.Lists(Names),
+            Evidence = Evidence(gains),
             Details = [.. LimitText.Standings(result, decision, Names)],
             Praised = [.. claims.Praised, .. gains.Praised],
             ToldProblems = gains.Counted,
@@ -48,6 +48,17 @@ internal sealed class Readout(ScenarioResult result, Decision decision)
     public Prose Text(bool hasLimits = true) => Prose.Join("\n", AddedTo(new Claims(Topic.Study)).All
         .Where(claim => hasLimits || claim.Rank is not ClaimRank.Detail).Select(claim => claim.Content));
 
+    /// <summary>The values behind the decision. Without limits, a swept parameter has its whole curve.</summary>
+    private IEnumerable<Prose> Evidence(LeaderGains gains)
+    {
+        if (result.Sweep is not { } sweep || new LimitRange(result).Applies) return gains.Lists(Names);
+        // A curve is of the base case, and lacks the sets that are listed beside the sweep.
+        bool hasAll = result.Conditions.Count == 1 && sweep.Sets.Count == result.Sets.Count;
+        CurveText curve = new(result) { NamesAxis = Names.LacksKey };
+        Names.LacksKey = false;
+        return hasAll ? curve.Sentences : curve.Sentences.Concat(gains.Lists(Names));
+    }
+
     /// <summary>Whether the leaders are just the sets in which no node diverged.</summary>
     private bool FollowsFrom(DivergenceCounts? counts)
     {
@@ -56,7 +67,7 @@ internal sealed class Readout(ScenarioResult result, Decision decision)
         // The counts also say all if the baseline is among several spared sets, and only sets that diverged are beaten.
         bool isSettled = decision.Outcome is DecisionOutcome.Winner
             || (decision is { Outcome: DecisionOutcome.Inconclusive or DecisionOutcome.Equivalent, Gains: [] }
-                && InconclusiveText.Obstacle(result, decision) is null && leaders.All(BeatsEligibleSet));
+                && NoVerdict.Obstacle(result, decision) is null && leaders.All(BeatsEligibleSet));
         return isSettled && leaders.ToHashSet().SetEquals(counts.Spared) && leaders.All(result.MayBeBest);
 
         bool BeatsEligibleSet(string set) => decision.At(SetPlace.Beaten).Any(other => decision.Beats(set, other));

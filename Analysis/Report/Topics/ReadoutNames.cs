@@ -9,10 +9,13 @@ internal sealed class ReadoutNames(ScenarioResult result, bool isMarked = true)
 {
     private readonly HashSet<string> named = [];
 
+    /// <summary>Whether a swept parameter's key is still to be named. After that, its sets are called by their values.
+    /// </summary>
+    public bool LacksKey { get; set; }
+
     /// <summary>A set. The first mention says if flow-go lacks it.</summary>
     public string Set(string set) =>
-        SweepLabels.InFull(result, set)
-        + (isMarked && named.Add(set) && !result.IsInFlowGo(set) ? ArmLabels.NotInFlowGo : "");
+        Name(set) + (isMarked && named.Add(set) && !result.IsInFlowGo(set) ? ArmLabels.NotInFlowGo : "");
 
     public string Sets(IEnumerable<string> sets) => OverrideText.Named(result.Sets.Intersect(sets), Set);
 
@@ -20,5 +23,14 @@ internal sealed class ReadoutNames(ScenarioResult result, bool isMarked = true)
     {
         MetricFormatter names = new(result.Labelled(ExposureFigures.Shown(result, metric)), []);
         return (metric == ScheduleDrift.Drift.Name ? "" : names.Absolute) + names.Called;
+    }
+
+    private string Name(string set)
+    {
+        if (result.Sweep is null || result.LevelsOf(set).FirstOrDefault() is not { } level)
+            return SweepLabels.InFull(result, set);
+        if (!LacksKey) return SweepLabels.Brief(level);
+        LacksKey = false;
+        return SweepLabels.InFull(result, set);
     }
 }

@@ -7,9 +7,6 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Explains why a rolling upgrade is not ranked by its rate per rejoin under <c>every: upgrade</c>.</summary>
 internal static class RejoinText
 {
-    public const string Remedy =
-        "The rate per rejoin ranks no rolling upgrade. Name another metric under 'decides', such as 'halted'.";
-
     /// <summary>Whether a metric does not rank a set under any condition.</summary>
     public static bool IsUnranked(ScenarioResult result, string set, string metric) => TimedRejoins.CountIn(metric)
         && result.Conditions.All(one => PrintedRates.ArmOf(result, set, one)?.Returns is { IsMistimed: true });

@@ -97,7 +97,7 @@ internal static class SingleSetText
             return Say($"{MetricFormatter.Capitalized(alone.Subject)} {alone.Text(value)}{where}.");
         }
 
-        MetricFormatter amounts = new(main.Metric, [estimate.Value]);
+        MetricFormatter amounts = new(result.Labelled(main.Metric), [estimate.Value]);
         Prose start = $"{MetricFormatter.Capitalized(amounts.Subject)} {amounts.Text(estimate)}";
         start += PeriodText.OverWholeRun(result, main.Metric, main.Condition);
         Prose remark = main switch

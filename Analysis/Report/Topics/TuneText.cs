@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.ContrastText;
 using static FlowSim.Analysis.Report.Prose;
 using static FlowSim.Analysis.Report.Strings;
@@ -122,7 +121,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
                 TuneAdvice.Keep => $"Keep today's values. {Nothing(choice, "set")}",
                 TuneAdvice.NoneEligible =>
                     "No recommendation: today's values and every set found break a limit or halt.",
-                _ => $"No verdict: {Unconfirmed(choice)}.",
+                _ => $"No verdict: {WhyOpen(choice)}.",
             };
         }
 
@@ -161,7 +160,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
                 $"Trade-off: {name} has both gains and costs vs today's values.",
             TuneAdvice.TradeOff => Say($"Trade-off: {name} {Effect(gain, hasAmount: false)}{Where(gain)} but ")
                 + (cost is null ? "not both typically and on average." : Say($"{Effect(cost, false)}{Where(cost)}.")),
-            _ => $"No verdict: {name} {Doubt(choice, gain)}",
+            _ => $"No verdict on {name}: {WhyOpen(choice)}.",
         };
 
         string Where(Contrast aim) => MetricFormatter.Under(aim.Condition, result);
@@ -172,21 +171,15 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     private ResultProblem? Missed(ProposedSet set) => result.Problems.FirstOrDefault(problem =>
         problem.Kind is ProblemKind.ExpectationMissed && problem.Set == set.Set);
 
-    private string Doubt(TuneChoice choice, Contrast? gain) => choice.Decision.PlaceOf(choice.Set!).Place switch
+    /// <summary>A search has no row on seeds, so the sentence has that advice too.</summary>
+    private string WhyOpen(TuneChoice choice)
     {
-        SetPlace.LimitUnconfirmed => $"is not shown to meet the limits; {LimitText.Advice(result)}.",
-        SetPlace.MissingRuns => "lacks runs; repeat the command.",
-        _ when gain is { IsGain: true } => "is better in one metric but may be worse in another; add seeds.",
-        _ when gain is { Verdict: Claim.Incomplete } && InconclusiveText.NeverSettles(result, gain) =>
-            $"looks better, but {BoundText.NeverSettles}; name another metric under 'decides'.",
-        _ when gain is { Verdict: Claim.Incomplete } && HeldRolloutText.Obstacle(result, gain) is { } held =>
-            $"looks better, but {held}.",
-        _ when gain is { Verdict: Claim.Incomplete } => "looks better, but runs ended too early; lengthen 'duration'.",
-        _ when gain is { IsDueToSlowness: true } => "changes the latency only by changing the network's speed.",
-        _ when gain is { Verdict: Claim.Differs } => "looks better, but stalls for longer.",
-        _ when gain is { IsAhead: true } => "is ahead of today's values, but the gain may be negligible.",
-        _ => "looks better than today's values, but not significantly; add seeds.",
-    };
+        bool isConfirmed = choice.Decision.PlaceOf(choice.Set ?? tune.Today).Place is not SetPlace.LimitUnconfirmed;
+        NoVerdict why = isConfirmed ? NoVerdict.Find(result, choice.Decision, choice.VersusToday)
+            : new(OpenReason.UnconfirmedLimit, null, choice.Set ?? tune.Today);
+        NoVerdictText text = new(result, why, set => set);
+        return why.NeedsSeeds ? $"{text.Statement()}; {text.Advice}" : text.Statement();
+    }
 
     /// <summary>
     /// The proposed set's largest gain over the baseline, under any condition. If the same metric also improves in the
@@ -219,12 +212,6 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         + (choice.Decision.Ranking.Any(set => set.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed)
             ? " within the limits." : ".");
 
-    private string Unconfirmed(TuneChoice choice) =>
-        choice.Decision.Unmeasured is [var metric, ..] ? DecisionText.NotMeasured(result, metric)
-        : choice.Decision.PlaceOf(tune.Today).Place is SetPlace.MissingRuns ? "runs are missing; repeat the command"
-            : $"today's values are not shown to meet the limits, and no set found is better; "
-                + LimitText.Advice(result);
-
     private IEnumerable<Prose> Details()
     {
         foreach (string line in About(tune.Overall)) yield return line;
@@ -243,7 +230,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         null => "keep today's flags. The ranges include no flag.",
         { Advice: TuneAdvice.Keep } => $"keep today's flags. {Nothing(choice, "combination")}",
         { Advice: TuneAdvice.NoneEligible } => "today's flags and every combination found break a limit or halt.",
-        { Set: null } => $"{Unconfirmed(choice)}.",
+        { Set: null } => $"{WhyOpen(choice)}.",
         _ when KeepsFlags(choice) =>
             Say($"keep today's flags. {Sentence(choice, choice.Set + SymptomText.Beside(result, choice.Set))}"),
         _ => Sentence(choice, Changes(tune.Find(choice.Set)) + SymptomText.Beside(result, choice.Set)),
@@ -259,7 +246,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         yield return $"This is {choice.Set}" + (Gain(choice) is not { Difference: not null } gain ? "."
             : Say($": {Called(gain)} {ContrastText.Values(gain)}{MetricFormatter.Under(gain.Condition, result)} ("
                 + $"{Gap(gain)}")
-                + (InconclusiveText.Hint(gain) is { } hint ? $"; {Word(gain)}: {hint})." : ")."));
+                + (NoVerdictText.Hint(gain) is { } hint ? $"; {Word(gain)}: {hint})." : ")."));
         if (choice.Advice is TuneAdvice.NoSingleWinner)
         {
             yield return $"No eligible set beats {Joined(choice.Decision.At(SetPlace.Unbeaten), "or")}; "

@@ -10,6 +10,9 @@ namespace FlowSim.Scenarios.Running;
 /// <summary>Gives each exported figure its chart, and the heading and notes that let it stand alone.</summary>
 internal sealed class FigureFiles
 {
+    /// <summary>Of more conditions and groups of sets, a figure has the first ones.</summary>
+    private const int MostTimeCharts = 12;
+
     private readonly ScenarioOutcome outcome;
     private readonly ScenarioResult result;
     private readonly FigureCharts charts;
@@ -27,7 +30,9 @@ internal sealed class FigureFiles
     private string[] Heading => field ??= HeadingOf(result);
 
     /// <summary>The base case as the report's chart of the schedule has it.</summary>
-    private OverlaidCondition? Schedule => field ??= OverlaidCondition.Of("", [.. outcome.RunsWithSpecs]);
+    private TimeCharts? Schedule => field ??= OverlaidCondition.Of("", [.. outcome.RunsWithSpecs]) is { } there
+        ? new SchedulePicture(result, new Overlay([there], null)).Charts()
+        : null;
 
     /// <summary>The figures that this command answers for. One that the study does not have is null.</summary>
     private IEnumerable<(string Name, Func<Picture?> Draw)> All()
@@ -40,15 +45,15 @@ internal sealed class FigureFiles
         yield return ("divergence", Divergence);
         yield return ("risk-per-start", Risk);
         yield return (LatencyStagesCsv.Name, Budget);
-        yield return (ChangeChart.Name, () => Change(ChangeChart.Of(result)));
+        yield return (ChangeChart.Name, () => OverTime(ChangeChart.Of(result)));
         yield return ("decides", () => Rows(charts.Values ?? (HasSets ? Intervals.Empty : null)));
         yield return ("trade-off", TradeOff);
         if (!HasSets) yield break;
         if (outcome is { Report: ReportKind.Compare, Tables: null }) yield return ("compare", Differences);
         yield return ("controller", () => outcome.Controller is { } runs ? Partial(new ControllerPlot(runs)) : null);
         if (outcome.Report is not ReportKind.Summary) yield break;
-        yield return ("view-duration", () => OfBaseCase(SchedulePlots.ViewDuration(outcome.Runs, Schedule)));
-        yield return ("controller-error", () => OfBaseCase(SchedulePlots.ControllerError(outcome.Runs, Schedule)));
+        yield return ("view-duration", () => OfSchedule(SchedulePicture.ViewTimes));
+        yield return ("controller-error", () => OfSchedule(SchedulePicture.Errors));
         yield return ("finality", Finality);
     }
 
@@ -74,7 +79,6 @@ internal sealed class FigureFiles
     private Picture? Main() => PageReport.MainPictureOf(outcome) switch
     {
         TimeCharts { Conditions: [var first, ..] } shown => Partial(new TimePlot(shown.Title, first)),
-        LagChart lag => Partial(new TimePlot(LagChart.Title, lag.Conditions[0].Chart(result))),
         DivergencePicture picture => new SeedsPlot(picture),
         RunPicture picture => new RunPlot(picture.Played),
         // The lanes lead if the chain halts, and the picture of that run shows the same.
@@ -83,14 +87,17 @@ internal sealed class FigureFiles
         Intervals rows => Rows(rows),
         Distribution => Finality(),
         Analysis.Report.Page.Budget => Budget(),
-        ChangeChart chart => Change(chart),
         Analysis.Report.Page.TradeOff => TradeOff(),
         Analysis.Report.Page.Map map => new MapPlot(map),
         Heatmap scores => new ScoresPlot(scores),
         _ => null,
     };
 
-    private Picture? Change(ChangeChart? chart) => chart is null ? null : Partial(new ChangePlot(chart));
+    private Picture? OverTime(TimeCharts? all) =>
+        all is null ? null : Partial(new TimePlot(all.Title, [.. all.Conditions.Take(MostTimeCharts)]));
+
+    private Picture? OfSchedule(Func<TimeCharts, TimeCharts> part) =>
+        Schedule is { } both ? OverTime(part(both)) : Rows(Intervals.Empty);
 
     private RunPlot? Run() => new PlayedRuns(outcome).First is { Course: not null } played ? new(played) : null;
 
@@ -136,9 +143,6 @@ internal sealed class FigureFiles
     private Picture? Rows(Intervals? chart) => chart is null ? null : Noted(new IntervalsPlot(chart));
 
     private Picture? Curves(Curves[] all) => all is [] ? null : Noted(new CurvesPlot(all));
-
-    private Picture OfBaseCase(Picture picture) =>
-        Partial(picture with { Notes = result.Conditions.Count > 1 ? ["This shows only the base case."] : [] });
 
     /// <summary>Adds what a picture's labels leave out: the problems under the conditions, and those of all sets.
     /// </summary>

@@ -34,8 +34,8 @@ public sealed class CensoredRunTests
     }
 
     /// <summary>The crash leaves transactions unsealed. With one of the seeds, it also halts sealing.</summary>
-    [TestCase(1, "Lengthen 'duration'")]
-    [TestCase(2, "Remove the cause of the halts")]
+    [TestCase(1, "lengthen  write 'duration")]
+    [TestCase(2, "halted or ended first; remove the cause")]
     public void An_upgrade_study_blames_halts_only_if_it_has_some(int seed, string advice)
     {
         using Tiny tiny = new(FormattableString.Invariant($$"""

@@ -78,12 +78,12 @@ public sealed class ChangeLatencyTests
     {
         ScenarioResult result = Result($"set-config: [ {{ at: 100s, values: {{ {Lower} }} }} ]");
 
-        ChangeCondition chart = ((ChangeChart)Overview.Of(result, null, []).Charts[0]).Conditions.Single();
-        ChangeCurve latency = chart.Facets[0].Curves.Single();
+        TimeChart chart = ((TimeCharts)Overview.Of(result, null, []).Charts[0]).Conditions.Single();
+        IReadOnlyList<double[]> latency = chart.Lines.Single().Points;
 
-        Assert.That(chart.Steps.Single(), Is.EqualTo([100.0, 100.0]));
-        Assert.That(latency.Values.Take(100 / latency.Seconds).Average(), Is.EqualTo(2.7).Within(0.1));
-        Assert.That(latency.Values.TakeLast(10).Average(), Is.LessThan(2.58));
+        Assert.That(chart.Bands.Single(), Is.EqualTo(new TimeBand(100, 100, "disturbance")));
+        Assert.That(latency.Where(point => point[0] < 100).Average(point => point[1]), Is.EqualTo(2.7).Within(0.1));
+        Assert.That(latency.TakeLast(10).Average(point => point[1]), Is.LessThan(2.58));
     }
 
     [Test]

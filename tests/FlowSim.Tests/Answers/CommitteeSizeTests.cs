@@ -62,9 +62,8 @@ public sealed class CommitteeSizeTests
             File.ReadAllText(Path.Combine(tiny.Derived, "compare.md")),
         ];
         Assert.That(formats.Select(Wording.Flat),
-            Has.All.Contain("At 24 consensus nodes, the limit lost-views ≤ 170 per 1000 is met.")
-                .And.All.Contain("At 5 consensus nodes, the limit lost-views ≤ 170 per 1000 is broken.")
-                .And.All.Contain("At 3 consensus nodes, the chain halts."));
+            Has.All.Contain("is met for consensus nodes at 24, but not at 5.")
+                .And.All.Contain("It is not confirmed at 3 (a halt hid the value)."));
         Assert.That(output, Does.Contain("0 runs simulated"));
         Assert.That(File.ReadAllLines(Path.Combine(tiny.Derived, "compare.csv"))
             .Where(line => line.Contains(",consensus-nodes=24,")),
@@ -79,9 +78,9 @@ public sealed class CommitteeSizeTests
                 sweep: { consensus-nodes: [4, 7], target-view-time: [600ms, 800ms] }
                 limits: [ { metric: mean-view-time, max: 0.7 } ]
             """).Scenarios.Single();
-        Assert.That(ResultText.Of(result).At(ClaimRank.Conclusion).Single(), Is.EqualTo(
-            "At 4 and 7 consensus nodes with target-view-time=600ms, the limit mean-view-time ≤ 0.7 s is met. "
-            + "At 4 and 7 consensus nodes with target-view-time=800ms, the limit mean-view-time ≤ 0.7 s is broken."));
+        Assert.That(result.Answer, Does.StartWith("The limit on mean view time, by consensus nodes:\n"
+            + "  target-view-time=600ms: met at every level, from 4 up to 7\n"
+            + "  target-view-time=800ms: not met at any level, from 4 up to 7\n"));
         Assert.That(result.Estimates.Select(one => one.VersusBaseline?.Set).OfType<string>(),
             Is.Not.Empty.And.All.EqualTo("consensus-nodes=4+800ms"));
     }
@@ -90,7 +89,7 @@ public sealed class CommitteeSizeTests
     [Long]
     public void Without_limits_the_answer_gives_the_metric_by_size() => Assert.That(
         Simulate.Yaml(Sizes.Replace("1..5", "[1]")).Scenarios.Single().Answer,
-        Does.Match(@"^Median finality latency is \S+ s at 3 consensus nodes and \S+ s at 24\.\n"));
+        Does.Match(@"^Median finality latency is \S+ s at 3 consensus nodes, \S+ s at 5 and \S+ s at 24\.\n"));
 
     [Test]
     public void A_size_that_is_not_confirmed_gets_the_limit_and_the_reason()
@@ -105,7 +104,8 @@ public sealed class CommitteeSizeTests
             Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)], criteria),
         };
         Assert.That(ResultText.Of(SetEvaluation.Of(judged)).Answer, Does.StartWith(
-            $"At 4 and 7 consensus nodes, the limit {P50} ≤ 1 s is not confirmed (too few seeds)."));
+            "The limit on median finality latency is not confirmed at any level, for consensus nodes from 4 up to 7 "
+            + "(too few seeds)."));
     }
 
     [Test]

@@ -68,7 +68,7 @@ public sealed class DecisionLineTests
     [Test]
     public void A_set_that_lacks_runs() => Assert.That(
         FirstLine(Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2))[..8])),
-        Is.EqualTo("No verdict: a lacks some of the runs that other sets have."));
+        Is.EqualTo("No verdict: a lacks some of the runs that other sets have; repeat the command."));
 
     [Test]
     public void A_metric_that_no_run_measured() => Assert.That(
@@ -85,7 +85,8 @@ public sealed class DecisionLineTests
     }
 
     [TestCase(2, "a leads, but its runs ended too early for a full comparison.")]
-    [TestCase(3, NoGain + "The runs cannot separate the sets, because they ended first; lengthen 'duration'.")]
+    [TestCase(3,
+        NoGain + "The runs cannot separate the sets, because some runs ended too early; lengthen 'duration'.")]
     public void A_censored_metric(double median, string expected)
     {
         Measurement[] censored = [.. Set("a", (P50, median))
@@ -140,7 +141,7 @@ public sealed class DecisionLineTests
     {
         ScenarioResult result = WithWinner();
         Assert.That(Line(result, Opened(result) with { Gains = [] }),
-            Is.EqualTo(NoGain + "No deciding metric can compare the sets."));
+            Is.EqualTo(NoGain + "No deciding metric can compare the sets; name another metric under 'decides'."));
     }
 
     [Test]
@@ -165,7 +166,7 @@ public sealed class DecisionLineTests
             Divergence = rates with { Arms = [rates.Arms[0], rates.Arms[1] with { Returns = new(true, null) }] },
         };
 
-        Assert.That(Line(result, Opened(result)), Is.EqualTo(NoGain + "The sets cannot be compared."));
+        Assert.That(Line(result, Opened(result)), Does.StartWith(NoGain + "The rate per rejoin ranks no rolling"));
     }
 
     [Test]

@@ -66,7 +66,8 @@ public sealed partial class QualifiedAnswerTests
     public void A_lower_bound_is_marked_in_every_format()
     {
         using Tiny tiny = Case("sweep-with-halts");
-        Assert.That(Flat(tiny.Run().Output), Does.Match(@"Diverged nodes rolling 0 \(0-[\d.]+\) ≥[\d.]+ \([\d.-]+\) "));
+        Assert.That(Flat(tiny.Run().Output),
+            Does.Match(@"Diverged execution nodes rolling 0 \(0-[\d.]+\) ≥[\d.]+ \([\d.-]+\) "));
         Assert.That((string?[])[tiny.Result().Text("answer"), string.Concat(tiny.Html().Texts("answer"))],
             Has.All.Match(@"and at least [\d.]+ at"));
         Assert.That(Qualifiers(tiny.Result(), "diverged-execution-share"),

@@ -8,21 +8,32 @@ public sealed class ThresholdTests
 {
     private const string P50 = "wait-to-finality-p50", Lost = "lost-views", Timeouts = "local-timeouts";
 
-    [TestCase("9 8 7 6! 5!", "KP meets the limit from 9 down to 7, but not at 6.")]
-    [TestCase("8 5! 9 6 7", "KP meets the limit from 9 down to 6, but not at 5.")]
-    [TestCase("1 2 3!", "KP meets the limit from 1 up to 2, but not at 3.")]
-    [TestCase("3 1! 2 4!", "KP meets the limit from 2 up to 3, but not at 1 or 4.")]
-    [TestCase("9 8 7? 6!", "KP meets the limit from 9 down to 8, but not at 6.")]
-    [TestCase("1! 2 3", "KP meets the limit from 3 down to 2, but not at 1.")]
-    [TestCase("2 1!", "KP meets the limit at 2, but not at 1.")]
-    [TestCase("1! 2!", "No set qualifies.")]
-    [TestCase("1 2 3", "1 is best.")]
+    private const string Limit = "The limit on views without a finalized block is ";
+
+    [TestCase("9 8 7 6! 5!", "met for KP from 9 down to 7, but not at 6.")]
+    [TestCase("8 5! 9 6 7", "met for KP from 9 down to 6, but not at 5.")]
+    [TestCase("1 2 3!", "met for KP from 1 up to 2, but not at 3.")]
+    [TestCase("3 1! 2 4!", "met for KP from 2 up to 3, but not at 1 or 4.")]
+    [TestCase("9 8 7? 6!", "met for KP from 9 down to 8, but not at 6.")]
+    [TestCase("9 8 7! 6", "met for KP at 6 and from 8 up to 9, but not at 7.")]
+    [TestCase("2 1!", "met for KP at 2, but not at 1.")]
+    [TestCase("1! 2!", "not met at any level, for KP from 1 up to 2.")]
+    [TestCase("1 2 3", "met at every level, for KP from 1 up to 3.")]
     public void The_answer_opens_with_the_range_that_meets_the_limit(string levels, string line) =>
-        Assert.That(Parts(levels).Answer[0], Is.EqualTo(line));
+        Assert.That(Parts(levels).Answer[0], Is.EqualTo(Limit + line));
 
     [Test]
-    public void Values_beyond_a_broken_one_are_named() =>
-        Assert.That(Parts("9 8 7! 6").Answer[1], Is.EqualTo("It also meets the limit at 6."));
+    public void Values_that_are_not_confirmed_are_named() => Assert.That(
+        Parts("9 8 7? 6!").Answer[1], Is.EqualTo("It is not confirmed at 7 (the CI includes the limit)."));
+
+    [Test]
+    public void A_cost_that_is_only_likely_is_named() => Assert.That(Parts("9 8 7 6!", seeds: 6).Answer.Skip(1).Take(2),
+        Has.ItemAt(0).EqualTo("Against 7:").And.ItemAt(1).Match(@"local timeouts: 300\b.* \(likely worse\)$"));
+
+    [Test]
+    public void A_metric_that_only_a_limit_names_has_the_limits_verdict() => Assert.That(
+        Parts("9 7? 6!").Results!.Blocks[^1].Rows.Select(row => (row.Key!.Metric, row.Verdict)),
+        Is.EqualTo([(Lost, "meets limit"), (Lost, "may break limit"), (Lost, "breaks limit")]));
 
     [TestCase("9 8 7 6!"), TestCase("6! 7 8 9"), TestCase("7 8 9 6!")]
     public void The_costs_are_those_of_the_last_value_that_meets_the_limit(string levels)
@@ -50,10 +61,10 @@ public sealed class ThresholdTests
     }
 
     /// <summary>A lower value has a lower latency and more timeouts.</summary>
-    private static AnswerParts Parts(string levels)
+    private static AnswerParts Parts(string levels, int seeds = 10)
     {
         string[] written = levels.Split(' ');
-        Measurement[] runs = [.. written.SelectMany(level => Runs(level[..1], 10, seed =>
+        Measurement[] runs = [.. written.SelectMany(level => Runs(level[..1], seeds, seed =>
         [
             (P50, ValueOf(level)), (Lost, LostViews(level, seed)),
             (Timeouts, 1000 - 100 * ValueOf(level) + 0.001 * seed * ValueOf(level)),
@@ -65,6 +76,7 @@ public sealed class ThresholdTests
         };
         ScenarioResult result = SetEvaluation.Of(judged) with
         {
+            Bounds = [.. BoundResult.OfLimits(judged)],
             Levels = [.. written.Select(level =>
                 (level[..1], new FactorLevel("KP", level[..1], ValueOf(level)) { Number = ValueOf(level) }))],
         };

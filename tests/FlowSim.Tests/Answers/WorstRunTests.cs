@@ -16,8 +16,8 @@ public sealed class WorstRunTests
         Assert.That(answer.Output, Does.Contain("[wrong-rules]"), "a milder warning is about the other set");
         Assert.That(AgreedRun(tiny, answer), Does.Contain("--set 4m "));
 
-        Assert.That(ChangeChart.Of(answer.Result)!.Conditions[0].Facets[0].Curves.Select(curve => curve.Series.Colour),
-            Is.Unique.And.Exactly(2).Items);
+        Assert.That(ChangeChart.Of(answer.Result)!.Conditions[0].Lines.DistinctBy(line => line.Pen.Colour),
+            Has.Exactly(2).Items);
         Assert.That(answer.Parts.Problems!.Notes, Has.Member("Already under Results: [divergence]."));
     }
 

@@ -72,14 +72,14 @@ public sealed class FileOverviewTests
         tiny.Run();
         await using IBrowser browser = await Chromium.Start();
         await using OpenReport report = await OpenReport.Open(browser, Path.Combine(tiny.Results, "s.html"));
-        Assert.That(await report.Text(".card:has(.nodes) .said"), Does.Contain("not in flow-go"));
+        Assert.That(await report.Text(".lead:has(.nodes) .said"), Does.Contain("not in flow-go"));
         Assert.That(await report.Texts(".figure:has(table, .square)"), Has.Length.EqualTo(2));
         Assert.That(await LayoutTests.Faults(report), Is.Empty);
     }
 
     /// <summary>The usual size has the tour's pictures, from smaller networks and fewer runs.</summary>
     [Test]
-    public async Task The_answers_of_the_tour_fit_one_screen_with_their_pictures()
+    public async Task Each_answer_of_the_tour_has_a_row_with_its_picture_at_full_size()
     {
         string tour = Repository.Text("scenarios.yaml");
         using Tiny tiny = new(Sizes.Of(full: tour, usual: tour
@@ -93,9 +93,11 @@ public sealed class FileOverviewTests
         await using IBrowser browser = await Chromium.Start();
         await using OpenReport report = await OpenReport.Open(browser, Path.Combine(tiny.Results, "s.html"));
 
-        Assert.That(await report.Value<double[]>(
-                "[...document.querySelectorAll('.figure')].map(one => one.getBoundingClientRect().bottom)"),
-            Has.Length.EqualTo(3).And.All.InRange(400, 720));
+        // Left, top, width and height.
+        double[][] pictures = await Boxes(".figure"), answers = await Boxes(".said");
+        Assert.That(pictures.Select(box => box[1]), Is.Unique);
+        Assert.That(pictures, Has.Length.EqualTo(3));
+        Assert.That(pictures.Select(box => box[0]), Has.All.GreaterThan(answers.Max(box => box[0] + box[2])));
         Assert.That(await report.Lines(".said"),
             Is.EqualTo(await report.Value<string[]>("page.scenarios.flatMap(one => one.parts.answer)")));
         Assert.That(await report.Value<string[]>("page.scenarios.map(one => one.main.kind)"),
@@ -104,6 +106,9 @@ public sealed class FileOverviewTests
         Assert.That(await LayoutTests.Faults(report), Is.Empty);
 
         await report.ChooseScenario("upgrade-strategies");
+        double[] inTab = (await Boxes(".main")).Single();
+        Assert.That(pictures[1][2], Is.GreaterThan(700));
+        Assert.That(pictures[1][3], Is.GreaterThan(0.85 * inTab[3]));
         Assert.That(await report.Pages(), Has.None.StartWith("Trade-off").And.No.Member("By set"));
         foreach (string page in (string[])["Differences", "Values"])
         {
@@ -113,6 +118,10 @@ public sealed class FileOverviewTests
         }
 
         Assert.That(await report.Texts(".opens"), Is.Not.Empty);
+
+        Task<double[][]> Boxes(string selector) => report.Value<double[][]>(
+            $"[...document.querySelectorAll('{selector}')]"
+            + ".map(one => one.getBoundingClientRect()).map(box => [box.x, box.y, box.width, box.height])");
     }
 
     private static string Halting(string name, string mayHalt) => $$"""

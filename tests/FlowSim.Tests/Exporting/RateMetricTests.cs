@@ -42,7 +42,7 @@ public sealed class RateMetricTests
             .Replace("over: 1m", "over: 2m") + Sweep);
         KeyTable grid = Answered.Of(tiny).Table;
         KeyColumn[] ages = [.. grid.Columns.Where(column => !column.IsLabel)];
-        int nodes = grid.Rows.TakeWhile(row => !row.Group.Contains("Diverged nodes")).Count();
+        int nodes = grid.Rows.TakeWhile(row => !row.Group.Contains("Diverged execution nodes")).Count();
         CsvRow[] runs = CsvRow.Read(tiny.Derived, AllRunsCsv.File), printed = Rates(tiny);
         Assert.That(runs, Has.Length.EqualTo(Sizes.Of(2 * 2 * 2 * 2, full: 2 * 2 * 2 * 3 * 2)));
         var groups = runs.ToLookup(Key);
@@ -232,12 +232,12 @@ public sealed class RateMetricTests
             .Replace("execution: 3", "execution: 6") + $"    decides: [{Rejoin}]\n";
         string small = study.Replace("execution: 6", "execution: 3");
         Statement flat = Of(small.Replace("10%", "0.01%"), "[5s, 10s]");
-        Assert.That(flat.Conclusion, Does.Contain("in 0 of 3 runs at every level from backup age 5s to 10s"));
+        Assert.That(flat.Conclusion, Does.Contain("rejoins at every level from backup age 5s to 10s"));
         Statement ruledOut = Of(small.Replace("[hcu]", "[protocol-version]"), "[5s, 10s]");
         Assert.That(ruledOut.Conclusion, Does.Contain("in 0 of 3 runs at every level"));
         Statement rising = Of(study, "[5s, 90s]");
         Assert.That(rising.Conclusion, Does.Contain("(change not significant)."));
-        Assert.That(rising.Details, Has.Some.Match(@"About \d+ seeds should decide\.$"));
+        Assert.That(rising.Details, Has.Some.Match(@"about \d+ seeds should decide\.$"));
 
         static Statement Of(string text, string ages) =>
             ResultText.Of(Simulate.Yaml($"{text}    sweep: {{ backup-age: {ages} }}\n").Scenarios.Single());

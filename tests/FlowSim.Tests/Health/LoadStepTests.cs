@@ -60,7 +60,8 @@ public sealed class LoadStepTests
         Measurement run = result.Samples[0].Runs[0];
         Assert.That(run["load-recovery"], Is.EqualTo(Backlog / Spare).Within(8), "within one time to seal");
         Assert.That((run.Find("load-recovery")?.Bound, run["tx-expired"]), Is.EqualTo((Bound.None, 0)));
-        Assert.That(LagChart.Of(result)!.Conditions[0].Sets[0].Lags.Max(), Is.EqualTo(run["sealing-lag-max"]));
+        Assert.That(LagChart.Of(result)!.Conditions[0].Lines[0].Points.Max(point => point[1]),
+            Is.EqualTo(run["sealing-lag-max"]));
         Assert.That(ResultText.Of(result).Conclusion, Does.Contain("recovery from the burst takes"));
 
         Overload overload = run.Health!.Overloads.Single();

@@ -59,8 +59,8 @@ public sealed class PeriodFileTests
             + "{ target-view-time: 500ms }, flags: --cruise-ctl-max-view-duration=610ms } ]"));
         Measurement[] runs = OnRecord.Of(file, file.Scenarios[0], new MemoryRuns(), default).Measured;
         OverlaidCondition? chart = OverlaidCondition.Of("", [.. runs.Select(run => (run, (RunSpec?)null))]);
-        IEnumerable<double> back = SchedulePlots.ControllerError(runs, chart).Curves
-            .Select(curve => curve.Points.Last(point => Math.Abs(point.Y) > Recovery.BandSeconds).X);
+        IEnumerable<double> back = chart!.Sets
+            .Select(set => chart.PointsOf(set.Errors).Last(point => Math.Abs(point[1]) > Recovery.BandSeconds)[0]);
         Assert.That(back, Is.Ordered.Descending);
         Assert.That(back.First(), Is.EqualTo(runs[0]["recovery-time"]).Within(3));
     }

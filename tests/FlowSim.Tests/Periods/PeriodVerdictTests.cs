@@ -23,7 +23,7 @@ public sealed class PeriodVerdictTests
             ["p99 finality after the recovery", "p99 finality during the disturbance", "Length of the recovery"]));
         Assert.That(ResultText.Of(result).Appendix.Blocks.Select(block => block.Rows[0].Key!.Metric),
             Is.SupersetOf([$"{P99}:before", $"{P99}:recovery", P99]));
-        Assert.That(ChangeChart.Of(result)!.Conditions[0].Facets.Single().Curves.Select(curve => curve.Set),
+        Assert.That(ChangeChart.Of(result)!.Conditions[0].Lines.Select(line => line.Name).Distinct(),
             Is.EqualTo(["same", "new"]));
     }
 

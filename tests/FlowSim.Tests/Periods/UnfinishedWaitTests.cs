@@ -11,19 +11,20 @@ public sealed class UnfinishedWaitTests
     [Test]
     public void A_line_ends_at_the_halt([Values("wait-to-finality-p50", "finality-p99", "tx-seal-p50")] string metric)
     {
-        ChangeCurve curve = Curve(Halt, $"decides: [{metric}]");
-        Assert.That(curve.Values.Skip(64 / curve.Seconds), Has.All.Null);
-        Assert.That(curve.Values.Max(), Is.LessThan(15));
-        Assert.That(curve.Unfinished[^1], Is.Positive);
+        TimeChart chart = Chart(Halt, $"decides: [{metric}]");
+        Assert.That(Points(chart).Max(point => point[0]), Is.LessThanOrEqualTo(64));
+        Assert.That(Points(chart).Max(point => point[1]), Is.LessThan(15));
+        Assert.That(Points(chart.Below.Single())[^1][1], Is.Positive);
     }
 
     [Test]
     public void Refused_transactions_are_a_share_and_no_latency()
     {
-        ChangeCurve curve =
-            Curve("faults: [ { crash: { role: collection }, during: 60s..70s } ]", "decides: [tx-finality-p50]");
-        Assert.That(curve.Values.Max(), Is.LessThan(30));
-        Assert.That((curve.Unfinished[64 / curve.Seconds], curve.Unfinished[^1]), Is.EqualTo((100, 0)));
+        TimeChart chart =
+            Chart("faults: [ { crash: { role: collection }, during: 60s..70s } ]", "decides: [tx-finality-p50]");
+        double[][] unfinished = Points(chart.Below.Single());
+        Assert.That(Points(chart).Max(point => point[1]), Is.LessThan(30));
+        Assert.That((unfinished.First(point => point[0] > 64)[1], unfinished[^1][1]), Is.EqualTo((100, 0)));
     }
 
     [Test]
@@ -35,6 +36,8 @@ public sealed class UnfinishedWaitTests
         Assert.That(points[100 / seconds] is { Value: < 5, Unfinished: 0.5, DroppedRuns: 1 });
     }
 
-    private static ChangeCurve Curve(params string[] keys) =>
-        ChangeChart.Of(Simulated(keys))!.Conditions[0].Facets[0].Curves.Single();
+    private static TimeChart Chart(params string[] keys) => ChangeChart.Of(Simulated(keys))!.Conditions[0];
+
+    private static double[][] Points(TimeChart chart) =>
+        [.. chart.Lines.SelectMany(line => line.Points).OrderBy(point => point[0])];
 }

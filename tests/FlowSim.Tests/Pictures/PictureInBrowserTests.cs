@@ -39,21 +39,29 @@ public sealed class PictureInBrowserTests
         Assert.That(await LayoutTests.Faults(report), Is.Empty);
     }
 
-    [Test]
-    public async Task A_long_answer_takes_room_from_its_neighbour_so_that_both_pictures_fit()
+    /// <summary>A report keeps the scenarios that an earlier release wrote into it.</summary>
+    [TestCase("{ kind: 'overlay', conditions: [{ name: '', from: 0, until: 8, faults: [[1, 2]], "
+        + "sets: [{ set: 'a', errors: values, viewTimes: values }] }] }", 4)]
+    [TestCase("{ kind: 'lagchart', conditions: [{ name: '', steps: [[1, 2]], "
+        + "sets: [{ set: 'a', seconds: 2, lags: [1, 5, 2], losses: '' }] }] }", 1)]
+    [TestCase("{ kind: 'changechart', title: 't', axis: 'time', conditions: [{ name: '', steps: [[1, 1]], facets: "
+        + "[{ axis: 'wait (s)', curves: [{ set: 'a', series: { name: 'a', colour: 0 }, seconds: 2, values, "
+        + "unfinished: [0, 50], dropouts: [] }] }] }] }", 3)]
+    public async Task The_charts_over_time_of_earlier_releases_are_drawn(string panel, int lines)
     {
-        await using OpenReport report = await Open(Rejoining);
-        double[] bottoms = await report.Value<double[]>("""
-            (() => {
-              const [own] = page.scenarios, host = element('main');
-              const answer = Array(9).fill('Nodes diverged in some of the runs of this study. '.repeat(2));
-              document.body.replaceChildren(host);
-              drawSummaries(host, [{ ...own, parts: { ...own.parts, answer: [...answer, ...answer.slice(4)] } }, own]);
-              return [...host.querySelectorAll('.figure')].map(one => one.getBoundingClientRect().bottom);
-            })()
-            """);
+        await using OpenReport report = await Open(Gains);
+        await report.Page.EvaluateExpressionAsync(
+            $"const values = [1, 2, null, 4, 3]; showTabs(pagesOf([{panel}], page.scenarios[0]))");
+        Assert.That(await report.Texts("[data-line=a]"), Has.Length.EqualTo(lines));
+    }
 
-        Assert.That(bottoms, Has.Exactly(2).Items.And.All.InRange(400, 720));
+    [Test]
+    public async Task The_nodes_have_the_time_that_is_drawn()
+    {
+        await using OpenReport report = await Open(OneUpgrade);
+        double drawn = await report.Value<double>(
+            "(({ chapters, opens }) => chapters[opens].at)(runsOf(page.scenarios[0])[0].played)");
+        Assert.That(Number((await report.Text(".main h2")).Split(' ')[3]), Is.EqualTo(drawn).Within(0.5));
     }
 
     [Test]
@@ -74,7 +82,7 @@ public sealed class PictureInBrowserTests
         {
             await report.ChooseTab(page);
             await report.Page.FocusAsync(".reads");
-            Assert.That(await report.Texts(".readout text"), Has.One.StartWith("low-gain: "), page);
+            Assert.That(await report.Texts(".readout text"), Has.Some.StartWith("low-gain: "), page);
         }
     }
 

@@ -78,8 +78,11 @@ public sealed class CurveTests
     public void The_answer_compares_with_the_own_values_and_the_data_with_the_first_cell()
     {
         ScenarioResult result = Run(Asked, "sweep: { target-view-time: [900ms, 800ms, 700ms] }");
-        Assert.That(string.Join(' ', ResultText.Of(result).Parts.Answer),
-            Does.Contain("with target-view-time=800ms").And.Not.Contain("900ms").And.Contain("more blocks"));
+        AnswerParts parts = ResultText.Of(result).Parts;
+        Assert.That(parts.Answer, Has.One.EndsWith("more blocks to execute than with 800ms"));
+        Assert.That(parts.Results!.Caption, Does.EndWith("vs 800ms"));
+        Assert.That(parts.Results.Blocks[0].Rows.Select(row => (row.Label, row.Verdict)),
+            Is.EqualTo([("900ms", "worse"), ("800ms", ""), ("700ms", "better")]));
         Assert.That(result.Decision!.Reference, Is.EqualTo("900ms"));
         Assert.That(result.Claims.Single(one => one.Rank is ClaimRank.Conclusion).Sentence, Does.Not.Contain("900ms"));
     }

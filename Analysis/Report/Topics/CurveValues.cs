@@ -5,20 +5,23 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Reads out the cells of Results at both ends of a sweep's lines, in one metric and condition. One line gets
-/// a sentence, and several get a list.</summary>
-internal sealed class CurveEnds(ScenarioResult result, CurveLine[] lines, string metric, string condition)
+/// <summary>Reads out the cells of Results along a sweep's lines, in one metric and condition. One line gets a
+/// sentence, and several get a list.</summary>
+internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, string metric, string condition)
 {
     /// <summary>Of more lines, the Answer has those of each strategy that end lowest and highest.</summary>
     private const int MostLines = 6;
 
-    /// <summary>A smaller peak or dip, as a share of the higher end, is not told.</summary>
-    private const double LeastTurn = 0.1;
+    /// <summary>Of more levels, it has a line's ends and its extremes.</summary>
+    private const int MostStops = 6;
 
     private readonly ResultCells cells = new(result);
 
     /// <summary>The words that follow a line's values.</summary>
     public Func<CurveLine, string> Verdict { get; init; } = _ => "";
+
+    /// <summary>False if an earlier line of the Answer has named the factor.</summary>
+    public bool NamesAxis { get; init; } = true;
 
     public bool HasEveryLine => Told.Length == lines.Length;
 
@@ -28,8 +31,7 @@ internal sealed class CurveEnds(ScenarioResult result, CurveLine[] lines, string
         : [.. lines.GroupBy(StrategyOf).SelectMany(Extremes).Distinct()];
 
     /// <summary>Whether the list's heading can name the levels of all its values.</summary>
-    private bool SharesEnds => Counted is null && Told.All(line => Stops(line).Length == 2 && !IsFlat(line))
-        && Told.Select(Span).Distinct().Count() == 1;
+    private bool SharesStops => Counted is null && !Told.Any(IsFlat) && Told.DistinctBy(Levels).Count() == 1;
 
     public Prose Text()
     {
@@ -38,28 +40,26 @@ internal sealed class CurveEnds(ScenarioResult result, CurveLine[] lines, string
         return HasEveryLine ? text : text + "\n  The other lines end between these.";
     }
 
-    private static string Names(CurveLine[] alike) => Joined(alike.Select(line => line.Name), "and");
-
-    private static string Span(CurveLine line) => SweepLabels.Span(line.Points[0].Level, line.Points[^1].Level);
+    private string Levels(CurveLine line) => SweepLabels.Listed([.. Stops(line).Select(point => point.Level)]);
 
     private Prose Sentence(CurveLine[] alike)
     {
-        string with = alike[0].Name is "" ? "" : $"with {Names(alike)}, ";
+        string with = alike[0].Name is "" ? "" : $"with {CurveLine.Names(alike)}, ";
         string subject = MetricFormatter.Capitalized(with + Subject());
-        return $"{subject} {Verb()}{Values(alike[0], namesAxis: true)}{Verdict(alike[0])}.";
+        return $"{subject} {Verb()}{Values(alike[0], NamesAxis)}{Verdict(alike[0])}.";
     }
 
     private Prose Heading()
     {
-        string axis = SharesEnds ? Span(Told[0]) : $"by {SweepLabels.Axis(Told[0].Points[0].Level)}";
+        string axis = SharesStops ? $"at {Levels(Told[0])}" : $"by {SweepLabels.Axis(Told[0].Points[0].Level)}";
         return $"{MetricFormatter.Capitalized(Subject())}, {axis}:";
     }
 
     private Prose Item(CurveLine[] alike)
     {
         CurveLine line = alike[0];
-        Prose values = SharesEnds ? Join(" to ", Stops(line).Select(point => Words(point.Set))) : Values(line);
-        return $"{Names(alike)}: {values}{Verdict(line)}";
+        Prose values = SharesStops ? Joined(Stops(line).Select(point => Words(point.Set)), "and") : Values(line);
+        return $"{CurveLine.Names(alike)}: {values}{Verdict(line)}";
     }
 
     private string Subject()
@@ -80,9 +80,10 @@ internal sealed class CurveEnds(ScenarioResult result, CurveLine[] lines, string
     /// <summary>For instance <c>in 2 of 10 runs at 1% and in 9 of 10 at 10%</c>.</summary>
     private Prose Values(CurveLine line, bool namesAxis = false)
     {
-        (string set, FactorLevel level) = line.Points[0];
+        (string set, FactorLevel level) = Stops(line)[0];
         Prose first = Words(set, hasNoun: true);
-        if (IsFlat(line)) return $"{first} at every level{(namesAxis ? $" {Span(line)}" : "")}";
+        if (IsFlat(line))
+            return $"{first} at every level{(namesAxis ? $" {SweepLabels.Span(level, Stops(line)[^1].Level)}" : "")}";
         Prose start = $"{first} at {(namesAxis ? SweepLabels.InWords(level) : SweepLabels.Brief(level))}";
         IEnumerable<Prose> rest =
             Stops(line).Skip(1).Select(one => Say($"{Words(one.Set)} at {SweepLabels.Brief(one.Level)}"));
@@ -96,42 +97,24 @@ internal sealed class CurveEnds(ScenarioResult result, CurveLine[] lines, string
         return $"in {value}{(hasNoun ? $" {tally.NounFor(0)}" : "")}";
     }
 
-    /// <summary>A line's ends, and between them a peak or dip that they would hide.</summary>
     private (string Set, FactorLevel Level)[] Stops(CurveLine line)
     {
-        var (start, end) = (line.Points[0], line.Points[^1]);
-        if (line.Points.Count == 1) return [start];
-        if (!IsOfUpgrade)
-        {
-            var turn = line.Points.MaxBy(point => BeyondEnds(line, point.Set));
-            return BeyondEnds(line, turn.Set) > 0 ? [start, turn, end] : [start, end];
-        }
-
-        var peak = line.Points.MaxBy(point => ValueOf(point.Set));
-        double atEnds = Math.Max(ValueOf(start.Set) ?? 0, ValueOf(end.Set) ?? 0);
-        return ValueOf(peak.Set) > atEnds ? [start, peak, end] : [start, end];
+        // An environment's levels are in order already, from the mildest.
+        (string Set, FactorLevel Level)[] all = result.Curve is null ? line.Ascending : [.. line.Points];
+        if (all.Length <= MostStops) return all;
+        var (lowest, highest) = (all.MinBy(point => ValueOf(point.Set)), all.MaxBy(point => ValueOf(point.Set)));
+        return [.. all.Intersect([all[0], lowest, highest, all[^1]])];
     }
 
-    /// <summary>How far a point's interval lies outside the range of its line's ends, less a tolerance.</summary>
-    private double BeyondEnds(CurveLine line, string set)
-    {
-        if (cells.Of(metric, set, condition)?.Figure is not { } point) return 0;
-        if ((ValueOf(line.Points[0].Set), ValueOf(line.Points[^1].Set)) is not ({ } first, { } last)) return 0;
-        (double low, double high) = (Math.Min(first, last), Math.Max(first, last));
-        return Math.Max(low - (point.High ?? point.Value), (point.Low ?? point.Value) - high) - LeastTurn * high;
-    }
-
-    private bool IsOfUpgrade => MetricCatalogue.Named(metric).IsOfWindow;
-
-    private bool IsFlat(CurveLine line) => IsOfUpgrade && line.Points.Count > 1
-        && line.Points.Select(point => Words(point.Set)).Distinct().Count() == 1;
+    private bool IsFlat(CurveLine line) =>
+        line.Points.Count > 1 && line.Points.Select(point => Words(point.Set)).Distinct().Count() == 1;
 
     private string? StrategyOf(CurveLine line) =>
         result.Arms.FirstOrDefault(arm => arm.Set == line.Points[0].Set)?.Strategy;
 
     private CurveLine[] Extremes(IEnumerable<CurveLine> some)
     {
-        CurveLine[] sorted = [.. some.OrderBy(line => ValueOf(line.Points[^1].Set) ?? double.PositiveInfinity)];
+        CurveLine[] sorted = [.. some.OrderBy(line => ValueOf(Stops(line)[^1].Set) ?? double.PositiveInfinity)];
         return [sorted[0], sorted[^1]];
     }
 

@@ -1,0 +1,110 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.Strings;
+using Point = (string Set, FlowSim.Analysis.Result.FactorLevel Level);
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Tells how far a sweep can go within its limits, by the verdicts of Bounds.</summary>
+internal sealed class LimitRange(ScenarioResult result)
+{
+    private readonly ILookup<string, BoundResult> limits =
+        result.Bounds.Where(one => one.Key is BoundKey.Limits).ToLookup(one => one.Set);
+
+    /// <summary>The lines with the levels that a limit judges, lowest first.</summary>
+    private CurveLine[] Lines => field ??=
+    [
+        .. CurveLine.Told(result)
+            .Select(line => line with { Points = [.. line.Ascending.Where(point => limits.Contains(point.Set))] })
+            .Where(line => line.Points is not []),
+    ];
+
+    public bool Applies => Lines is not [];
+
+    /// <summary>The limit that bounds the sweep: the one that most levels break, or else may break.</summary>
+    public BoundResult Binding => limits.SelectMany(set => set).GroupBy(one => one.Entry)
+        .MaxBy(same => (same.Max(one => one.Verdict), same.Count(one => one.Verdict is not BoundVerdict.Met)))!.First();
+
+    private bool HasSeveral => limits.SelectMany(set => set).DistinctBy(one => one.Entry).Skip(1).Any();
+
+    /// <summary>Whether the text gives a set's verdict.</summary>
+    public bool Tells(string set) => Lines.Any(line => line.Points.Any(point => point.Set == set));
+
+    /// <summary>Lines with the same verdicts share their sentences.</summary>
+    public string Text()
+    {
+        string subject = HasSeveral ? "The limits" : $"The limit on {Called(Binding)}";
+        string key = result.Sweep?.Key ?? SweepLabels.Axis(Lines[0].Points[0].Level);
+        var alike = Lines.GroupBy(line => string.Join("; ", Clauses(line.Points, key: null))).ToArray();
+        if (alike.Length > 1)
+        {
+            IEnumerable<Prose> items = alike.Select(same => Prose.Say($"{CurveLine.Names(same)}: {same.Key}"));
+            return AnswerLines.List($"{subject}, by {key}", items)!.Text;
+        }
+
+        (string verb, string again) = HasSeveral ? ("are", "They are") : ("is", "It is");
+        if (Lines is not [{ Name: "" }])
+            subject = $"With {CurveLine.Names(Lines)}, {MetricFormatter.InLowerCase(subject)}";
+        return string.Join('\n',
+            Clauses(Lines[0].Points, key).Select((clause, i) => $"{(i == 0 ? $"{subject} {verb}" : again)} {clause}."));
+    }
+
+    /// <param name="key">What the first clause calls the factor; null if a heading has named it.</param>
+    private IEnumerable<string> Clauses(IReadOnlyList<Point> points, string? key)
+    {
+        Point[] met = With(BoundVerdict.Met), missed = With(BoundVerdict.Missed), open = With(BoundVerdict.Unknown);
+        // A range is told towards the level that breaks a limit.
+        if (met is [var low, ..] && missed is [.., var last] && points.TakeWhile(one => one != low).Contains(last))
+            points = [.. points.Reverse()];
+        if (met is not [])
+        {
+            bool isRarelyBroken = met.Any(point => LimitText.RarelyBroken(result, point.Set).Any());
+            Point[] nearest = Nearest(points);
+            yield return $"met{(isRarelyBroken ? " in typical runs" : "")} {Where(met)}"
+                + (nearest is [] ? "" : $", but not at {Joined(nearest.Select(WithLimit), "or")}");
+            if (Array.FindAll(met, IsRuledOut) is [_, ..] harmed) yield return $"met despite a halt {Where(harmed)}";
+        }
+        else if (missed is not [])
+        {
+            yield return $"not met {Where(missed)}";
+        }
+
+        foreach (IGrouping<UnknownCause?, Point> same in open.GroupBy(point => Worst(point).Cause))
+            yield return $"not confirmed {Where([.. same])} ({BoundText.Reason(same.Key!.Value)})";
+
+        Point[] With(BoundVerdict verdict) => [.. points.Where(point => Worst(point).Verdict == verdict)];
+
+        string Where(Point[] some)
+        {
+            string all = some.Length < Math.Max(2, points.Count) ? "" : $"at {(met is [] ? "any" : "every")} level, ";
+            string factor = key is null ? "" : $"for {key} ";
+            key = null;
+            return all + factor + SweepLabels.Ranges([.. points.Select(point => (point.Level, some.Contains(point)))]);
+        }
+    }
+
+    /// <summary>The first level on either side of each range that breaks a limit.</summary>
+    private Point[] Nearest(IReadOnlyList<Point> points)
+    {
+        Point[] known = [.. points.Where(point => Worst(point).Verdict is not BoundVerdict.Unknown)];
+        // Words have no order, so none is nearer than another.
+        return [.. known.Where((point, i) => !IsMet(i) && (IsMet(i - 1) || IsMet(i + 1) || !point.Level.IsNumber))];
+
+        bool IsMet(int at) => at >= 0 && at < known.Length && Worst(known[at]).Verdict is BoundVerdict.Met;
+    }
+
+    private BoundResult Worst(Point point) => limits[point.Set].MaxBy(one => one.Verdict)!;
+
+    private bool IsRuledOut(Point point) => result.Problems.Any(one => one.IsHalt && one.Set == point.Set);
+
+    /// <summary>A level with the limit that it breaks and the condition, where there are several.</summary>
+    private string WithLimit(Point point)
+    {
+        BoundResult broken = Worst(point);
+        string under = broken.Condition == result.Conditions[0] ? "" : MetricFormatter.Under(broken.Condition, result);
+        string which = (HasSeveral ? Called(broken) : "") + under;
+        return SweepLabels.Brief(point.Level) + (which is "" ? "" : $" ({which.TrimStart()})");
+    }
+
+    private string Called(BoundResult limit) => result.Labelled(limit.Metric).Called;
+}

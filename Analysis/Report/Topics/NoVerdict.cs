@@ -1,0 +1,165 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static FlowSim.Analysis.Report.OpenReason;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Why the runs give no verdict. Of several reasons, the first in this order is told.</summary>
+internal enum OpenReason : byte
+{
+    // The study cannot rank its sets.
+    MissingRuns, StuckRollout, CutRollout, TooShort, Unmeasured, UnconfirmedLimit, MistimedRejoins, NoMetric,
+
+    // A comparison is censored.
+    NoCases, Compressed, CutWindow, Halts, HeldUp, Endless, Unsettled, ShortPeriod, NoPeriod, EndedFirst,
+
+    // No seed can separate the sets.
+    CannotDiffer,
+
+    // Something speaks against the set that is ahead.
+    StallsLonger, SuspectedLoss, FailsMore, LosesMore, AvoidableProblem, ExceededUplink, IncompletePlan,
+    EndlessLeader, CensoredLeader, SettlesLater,
+
+    // Only the speed of the networks differs.
+    SlowerNetwork,
+
+    // More seeds may decide.
+    SmallSoFar, MayBeNegligible, OnlyLikely, WithinMargin, Noise,
+}
+
+/// <summary>The one reason why no set is called best, in every kind of study. <see cref="NoVerdictText"/> words it.
+/// </summary>
+/// <param name="Change">The comparison that shows it; null if none does.</param>
+/// <param name="Sets">The sets that the reason is about, if no comparison names them.</param>
+internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params string[] Sets)
+{
+    /// <summary>Whether it lies in the study, and not in a comparison.</summary>
+    public bool IsObstacle => Reason <= UnconfirmedLimit;
+
+    public bool IsCensored => Reason is >= NoCases and <= EndedFirst;
+
+    public bool NeedsSeeds => Reason >= SmallSoFar;
+
+    /// <summary>Why a decision is open.</summary>
+    /// <param name="comparisons">Those of one set with its reference; null for those of the leader.</param>
+    public static NoVerdict Find(ScenarioResult result, Decision decision, IEnumerable<Contrast>? comparisons = null)
+    {
+        if (Obstacle(result, decision) is { } obstacle) return obstacle;
+        if (RejoinText.LeavesNoPair(result, ReadoutLeads.Leaders(result, decision))) return new(MistimedRejoins, null);
+        Contrast[] all = [.. comparisons ?? decision.Gains.Concat(decision.Open)];
+        Contrast[] open = Array.FindAll(all, one => one is { IsGain: false, IsCost: false, IsEqual: false });
+        if (all is []) return new(NoMetric, null);
+        if (Array.Find(open, one => one.Verdict is Claim.Incomplete || one.HidesOwnValue) is { } censored)
+            return WhyCensored(result, censored);
+        if (!all.Any(one => one.IsGain) && open.All(one => one.CannotDiffer)) return new(CannotDiffer, all[0]);
+        if (Array.Find(open, IsAheadByStalls) is { } stalling) return new(StallsLonger, Forwards(stalling));
+        if ((Array.Find(all, one => one.IsGain) ?? Array.Find(open, one => one.IsAhead)) is { } gain)
+            return DespiteGain(result, decision, gain, open);
+        if (LikelyGain(result, open) is { } likely) return new(OnlyLikely, likely);
+        if (decision.FalseGains is [var slower, ..]) return new(SlowerNetwork, slower);
+        return new(open.All(one => one.IsSmall) ? WithinMargin : Noise, open[0]);
+    }
+
+    /// <summary>What keeps a study from ranking its sets at all; null for nothing.</summary>
+    public static NoVerdict? Obstacle(ScenarioResult result, Decision decision)
+    {
+        IReadOnlyList<string> unbeaten = decision.At(SetPlace.Unbeaten);
+        if (decision.At(SetPlace.MissingRuns) is [var partial, ..]) return new(MissingRuns, null, partial);
+        if (decision.Stuck.Intersect(unbeaten).ToArray() is [_, ..] stuck) return new(StuckRollout, null, stuck);
+        if (decision.Unfinished.Intersect(unbeaten).ToArray() is [_, ..] cut) return new(CutRollout, null, cut);
+        if (ShortRuns.Obstacle(result) is not null) return new(TooShort, null);
+        if (decision.Unmeasured is [var metric, ..]) return new(Unmeasured, null) { Metric = metric };
+        return decision.Leader is null ? new(UnconfirmedLimit, null) : null;
+    }
+
+    /// <summary>The metric that no run measured.</summary>
+    public string Metric { get; private init; } = "";
+
+    /// <summary>Why a set that beats its rivals is not called best; null if it is.</summary>
+    public static NoVerdict? Flaw(ScenarioResult result, Decision decision, string set)
+    {
+        if (result.LosesMore(set)) return new(LosesMore, null, set);
+        if (result.AvoidableSymptomsOf(set).Any()) return new(AvoidableProblem, null, set);
+        if (result.NeedsMoreUplink(set)) return new(ExceededUplink, null, set);
+        if (result.Divergence is { } rates)
+        {
+            bool skipsActions = rates.Arms.Any(arm => arm.Set == set && arm.RunsWithSkippedAction.Count > 0);
+            return skipsActions ? new(IncompletePlan, null, set) : null;
+        }
+
+        if (!IsOnlyBound(result, decision, set)) return null;
+        bool isEndless = result.PrimaryMetrics.Any(metric => result.Find(metric, set)?.Estimate?.Never is not null);
+        return new(isEndless ? EndlessLeader : CensoredLeader, null, set);
+    }
+
+    /// <summary>Whether a set's runs ended too early to compare it with an eligible rival in a primary metric.
+    /// </summary>
+    public static bool IsOnlyBound(ScenarioResult result, Decision decision, string set) =>
+        result.Verdicts.Any(one => one.Set == set && one.HidesOwnValue && result.PrimaryMetrics.Contains(one.Metric)
+            && decision.Ranking.Any(rival => rival.IsEligible && rival.Set == one.Reference));
+
+    /// <summary>The set that has none of the starts which a metric counts; null if both sets have some.</summary>
+    public static string? WithoutCases(Contrast change)
+    {
+        if (RateMetrics.Find(change.Metric) is null && change.Metric != ExposureMetrics.Starts.Name) return null;
+        return Unvalued(change);
+    }
+
+    private static string? Unvalued(Contrast change)
+    {
+        if (change.SetValue is null) return change.Set;
+        return change.ReferenceValue is null ? change.Reference : null;
+    }
+
+    private static NoVerdict WhyCensored(ScenarioResult result, Contrast change)
+    {
+        string[] both = [change.Set, change.Reference];
+        Period? period = PeriodMetrics.Find(change.Metric)?.Period;
+        if (WithoutCases(change) is { } idle) return new(NoCases, change, idle);
+        if (CompressionText.Hidden(result, change.Metric) is not null) return new(Compressed, change);
+        if (UnfinishedFindings.Censors(result)) return new(CutWindow, change);
+        if (both.Any(HasHalt)) return new(Halts, change);
+        if (Array.FindAll(both, set => RunsOf(set).Any(run => run.HeldRollouts is not [])) is [_, ..] held)
+            return new(HeldUp, change, held);
+        if (both.SelectMany(RunsOf).Any(run => EndlessQuantiles.InRun(run, change.Metric) is not null))
+            return new(Endless, change);
+        if (both.Select(RunsOf).Any(NeverSettle)) return new(Unsettled, change);
+        if (period is Period.After) return new(ShortPeriod, change);
+        if (period is not null && Unvalued(change) is { } lacking) return new(NoPeriod, change, lacking);
+        return new(EndedFirst, change);
+
+        Measurement[] RunsOf(string set) => KeyMetricText.RunsOf(result, set, change.Condition);
+
+        bool NeverSettle(Measurement[] runs) =>
+            runs is not [] && 2 * runs.Count(run => Recovery.NeverEnds(change.Metric, run)) >= runs.Length;
+
+        bool HasHalt(string set) => result.Problems.Any(one => one.IsHalt && one.Set == set)
+            || result.Decision?.Ranking.Any(one => one.Set == set && one.HarmKinds.Contains(Harm.Halt)) is true
+            || result.Find(WindowMetrics.Halted.Name, set, change.Condition)?.Estimate?.Value > 0;
+    }
+
+    private static NoVerdict DespiteGain(ScenarioResult result, Decision decision, Contrast gain, Contrast[] open)
+    {
+        if (Array.Find(open, one => one.IsSuspect) is { } loss) return new(SuspectedLoss, loss);
+        if (decision.FailsMore.Any(one => one.Set == gain.Set)) return new(FailsMore, gain);
+        if (Flaw(result, decision, gain.Set) is { } flaw) return flaw with { Change = gain };
+        if (gain.IsGain) return new(SettlesLater, gain);
+        return new(open.Where(one => one.IsAhead).All(one => one.IsSmall) ? SmallSoFar : MayBeNegligible, gain);
+    }
+
+    private static bool IsAheadByStalls(Contrast one) =>
+        one.MedianGain != 0 && (one.IsSignificant || one is { IsLikely: true, HidesHarm: true });
+
+    private static Contrast Forwards(Contrast pair) => pair.MedianGain < 0 ? pair.Reversed : pair;
+
+    /// <summary>A likely gain of either set that no suspected loss offsets; null for none.</summary>
+    private static Contrast? LikelyGain(ScenarioResult result, Contrast[] open)
+    {
+        Contrast[] both = [.. open, .. open.Select(one => one.Reversed)];
+        return Array.Find(both, gain => gain is { IsLikely: true, MedianGain: > 0 } && result.MayBeBest(gain.Set)
+            && !both.Any(other => other.Set == gain.Set && other.IsSuspect));
+    }
+}

@@ -1,0 +1,148 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static FlowSim.Analysis.Report.OpenReason;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Gives each <see cref="OpenReason"/> its clause and its advice.</summary>
+/// <param name="name">Names a set.</param>
+internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<string, string> name)
+{
+    public const string AboutMargin = "the change is about as large as the margin";
+
+    private const string Longer = "lengthen 'duration'", Another = "name another metric under 'decides'";
+
+    /// <summary>The sets that are not separated.</summary>
+    public Func<string> Rivals { get; init; } = () => "the sets";
+
+    /// <summary>Whether it begins a sentence. A set's name keeps its case there.</summary>
+    public bool IsFirst { get; init; }
+
+    /// <summary>The words that follow "but", with any advice.</summary>
+    /// <remarks>Assumptions has the advice on seeds.</remarks>
+    public string Objection => Row() switch
+    {
+        (var clause, { } advice) when !why.NeedsSeeds => $"{clause}; {advice}",
+        var (clause, _) => clause,
+    };
+
+    /// <summary>What to do about it; null if Next or the table of problems says that.</summary>
+    public string? Advice => Row().Advice;
+
+    /// <summary>Advice such as <c>margin 0.10 s; about 68 seeds should decide</c>. Null unless the contrast is
+    /// inconclusive although its interval excludes 0.</summary>
+    public static string? Hint(Contrast? change) =>
+        change is { IsOpenOffZero: true } ? $"margin {MarginOf(change)}; {Forecast(change)}" : null;
+
+    /// <summary>What more seeds can do for a decision, as a row of Assumptions; null if nothing is open.</summary>
+    public static string? OnSeeds(ScenarioResult result, Decision decision)
+    {
+        var why = NoVerdict.Find(result, decision);
+        bool isOpen = decision.Outcome is DecisionOutcome.Inconclusive;
+        if (why.IsObstacle || decision.Forecast.Telling is not { } told)
+        {
+            if (!isOpen) return null;
+            return why.NeedsSeeds ? "More seeds narrow the intervals." : "More seeds cannot rank the sets.";
+        }
+
+        if (result.Seeds < decision.FewestSeeds)
+        {
+            string equivalence = told.IsOfWindow ? "" : Invariant($", and equivalence {SequentialTest.FewestForMean}");
+            return Invariant($"A difference needs at least {decision.FewestSeeds} seeds{equivalence}.");
+        }
+
+        return OnSeeds(result, told);
+    }
+
+    /// <summary>The same for one comparison; null if it has a verdict.</summary>
+    public static string? OnSeeds(ScenarioResult result, Contrast? told)
+    {
+        if (told is null or { IsSignificant: true } or { IsEqual: true }) return null;
+        if (told is { CannotDiffer: true } or { Verdict: Claim.Incomplete }) return "More seeds cannot rank the sets.";
+        string gap = told is { Margin: > 0, Size: <= 1 } ? "so far differ by less than" : "are not shown to differ by";
+        string sets = new ReadoutNames(result, isMarked: false).Sets([told.Set, told.Reference]);
+        return $"{sets} {gap} the {MarginOf(told)} margin in {result.Labelled(told.Metric).Called}"
+            + $"{MetricFormatter.Under(told, result)}; {Forecast(told)}.";
+    }
+
+    /// <summary>The whole reason, with the sets that it is about.</summary>
+    public string Statement()
+    {
+        if (why.IsCensored) return $"{Begun("the runs")} cannot separate {Rivals()}, because {Objection}";
+        if (why.Change is not { } pair || why.Reason is CannotDiffer or SlowerNetwork or WithinMargin or Noise)
+            return why.Reason is NoMetric or MistimedRejoins ? Begun(Objection) : Objection;
+        string relation = why.Reason switch
+        {
+            StallsLonger => "looks better than",
+            OnlyLikely => "is likely better than",
+            _ => "is ahead of",
+        };
+        return $"{name(pair.Set)} {relation} {name(pair.Reference)}, but {Objection}";
+    }
+
+    private (string Clause, string? Advice) Row() => why.Reason switch
+    {
+        MissingRuns => ($"{Named} lacks some of the runs that other sets have", "repeat the command"),
+        StuckRollout or HeldUp => ($"the rollout of {Named} waits for a node that does not catch up", null),
+        CutRollout => ($"runs of {Named} ended before the rollout did", null),
+        TooShort => (ShortRuns.Obstacle(result)!, null),
+        Unmeasured => (DecisionText.NotMeasured(result, why.Metric), null),
+        UnconfirmedLimit => ($"{(why.Sets is [] ? "no set is" : $"{Named} is not")} shown to meet the limits",
+            LimitText.Advice(result)),
+        MistimedRejoins => ("the rate per rejoin ranks no rolling upgrade", $"{Another}, such as 'halted'"),
+        NoMetric => ("no deciding metric can compare the sets", Another),
+        NoCases => ($"{Named} has no start that the metric counts", $"give every set such starts, or {Another}"),
+        Compressed => (CompressionText.Hidden(result, Change.Metric)!, "write 'time-compression: 1'"),
+        CutWindow => ("some runs ended before the window did", $"write {NeededDuration.Of(result)}"),
+        Halts => ("some runs halted or ended first",
+            "remove the cause of the halts" + (Change.IsOfWindow ? ", or write 'decides: [halted]'" : "")),
+        Endless => (BoundText.Endless, Another),
+        Unsettled => (BoundText.NeverSettles, Another),
+        ShortPeriod => ("the period after the recovery is too short", Longer),
+        NoPeriod => ($"{Named} has no such period", "name another period under 'decides'"),
+        EndedFirst => ("some runs ended too early", Longer),
+        StallsLonger => ("stalls for longer", null),
+        SuspectedLoss => ($"may be worse in {BlockTitle.Of(result, Change.Metric, Change.Condition)}", null),
+        FailsMore => ("its upgrade fails more often", null),
+        LosesMore => ("loses more transactions than another set", null),
+        AvoidableProblem => (Avoided(result.AvoidableSymptomsOf(why.Sets[0]).First()), null),
+        ExceededUplink => ("has a problem that another set avoids: an exceeded uplink", null),
+        IncompletePlan => ("did not complete its plan in every run", null),
+        EndlessLeader => ("loses too many transactions for a full comparison", null),
+        CensoredLeader => ("its runs ended too early for a full comparison", null),
+        SettlesLater => ("takes longer to settle", null),
+        CannotDiffer => ($"{Pair} cannot differ in the deciding metrics", null),
+        SlowerNetwork =>
+            ($"{name(Change.Set)} has a lower latency than {name(Change.Reference)}, but is the slower network", null),
+        SmallSoFar => ("so far by less than the margin", Forecast(Change)),
+        MayBeNegligible => ("the gain may be negligible", Forecast(Change)),
+        OnlyLikely => (Change.SeedsToDecide is null ? "not significantly" : "that needs more seeds", Forecast(Change)),
+        WithinMargin => ($"{Pair} so far differ by less than the equivalence margin", Forecast(Change)),
+        Noise => ($"{Strings.Count(result.Seeds, "seed")} cannot separate {Rivals()}", Forecast(Change)),
+        _ => throw new InvalidOperationException($"{why.Reason} has no words"),
+    };
+
+    private Contrast Change => why.Change!;
+
+    private string Named => OverrideText.Named(why.Sets, name);
+
+    private string Pair => OverrideText.Named(result.Sets.Intersect([Change.Set, Change.Reference]), name);
+
+    private string Begun(string words) => IsFirst ? MetricFormatter.Capitalized(words) : words;
+
+    private string Avoided(ScopedSymptom symptom) =>
+        $"has a problem that {name(result.SetsThatAvoid(symptom).First())} avoids: "
+        + SymptomLabel.NounOf(symptom.Symptom)
+        + MetricFormatter.Under(symptom.Scope.Condition ?? result.Conditions[0], result);
+
+    private static string MarginOf(Contrast change) =>
+        new MetricFormatter(change.Metric, [], change.Margin).Step(change.Margin ?? 0).Text;
+
+    private static string Forecast(Contrast change)
+    {
+        if (change.SeedsToDecide is { } seeds) return Invariant($"about {seeds} seeds should decide");
+        return change.IsAboutMargin ? AboutMargin : Invariant($"{SeedsNeeded.Most} seeds may not decide");
+    }
+}
