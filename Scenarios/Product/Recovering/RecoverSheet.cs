@@ -89,7 +89,7 @@ internal sealed class RecoverSheet(RecoverOrder order, BlockRateForecast outlook
     private string MembersChecked() => order.Snapshot is not { Members.Count: > 0 } snapshot
         ? "Members and keys were not checked."
         : memberProblems.Count > 0 ? "The members failed the check; see the warning above."
-        : "Every required role has a member with weight"
+        : "Unless members have unstaked, every required role has a member with weight"
             + (snapshot.BeaconHolders.Count > 0 ? ", and enough members hold a random beacon key." : ".");
 
     private string ArgumentsOf(RecoveryEpoch epoch) =>
@@ -147,9 +147,15 @@ internal sealed class RecoverSheet(RecoverOrder order, BlockRateForecast outlook
 
     private IEnumerable<SheetStep> Submission()
     {
+        yield return new("Find the members that have unstaked", Who.Governance,
+            "Read FlowIDTableStaking.NodeInfo(nodeID: ID).initialWeight for every current member, of every role. The "
+                + "tool does not, and the transaction fails if one has weight 0.", null, "No member has weight 0.",
+            "Add --exclude-node-ids ID for each such member whenever you generate arguments. The others must still "
+                + "fill every role and cluster, and include 62% of the holders of a random beacon key.");
         yield return new("Generate the arguments", Who.Governance,
             (order.Counter is null ? $"N is {RecoveryCounter}. " : "") + "FILE and DIR have the configuration and keys "
-                + "of the internal nodes. For an access node without TLS, give --insecure instead of its key.",
+                + "of the internal nodes, which must be more than two thirds of each cluster. For an access node "
+                + "without TLS, give --insecure instead of its key.",
             CommandOf(recovery), "The arguments at the top, with members, clusters and keys.",
             "Do not submit. Write this runbook again from a new snapshot.");
         yield return new("Check the counter", Who.Governance, "Read FlowEpoch.currentEpochCounter.", null,

@@ -26,6 +26,8 @@ public sealed class OperatorNamesTests
         ("--internal-priv-dir", RecoverTool, 79), ("--epoch-length", RecoverTool, 81),
         ("--epoch-staking-phase-length", RecoverTool, 82), ("--epoch-timing-recovery-duration", RecoverTool, 83),
         ("--unsafe-overwrite-epoch-data", RecoverTool, 88), ("--recovery-epoch-counter", RecoverTool, 89),
+        ("--exclude-node-ids", RecoverTool, 90), ("FlowIDTableStaking", Epoch, 601), ("NodeInfo", Epoch, 601),
+        ("nodeID", Epoch, 601), ("initialWeight", Epoch, 601),
         ("recover_epoch.cdc", Recovery, 16), ("recoverEpoch", Recovery, 5), ("recoveryEpochCounter", Recovery, 16),
         ("startView", Recovery, 17), ("stakingEndView", Recovery, 18), ("endView", Recovery, 19),
         ("targetDuration", Recovery, 20), ("targetEndTime", Recovery, 21), ("unsafeAllowOverwrite", Recovery, 28),

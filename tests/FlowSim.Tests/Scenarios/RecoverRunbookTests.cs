@@ -157,7 +157,8 @@ public sealed class RecoverRunbookTests
         using Written files = new();
         string text = Runbook(files, OrderOf(files, SomeSnapshot.Small with { Ejected = ["1a1"] })).Text;
         Assert.That(text, Does.Contain("Keep recoveryEpochCounter at 201, and set unsafeAllowOverwrite to true")
-            .And.Contain("efm-recover-tx-args")
+            .And.Contain("efm-recover-tx-args").And.Contain("Add --exclude-node-ids ID for each such member")
+            .And.Contain("more than two thirds of each cluster")
             .And.Contain("Expect: recoveryEpochCounter 201, startView 7561600")
             .And.Contain("members 1 collection, 3 consensus"));
         Assert.That(File.ReadAllText(files.PathOf("results/recover/recover.md")), Does.Contain("no quorum"));
