@@ -210,9 +210,6 @@ public abstract record CommittedState
 
     /// <summary>Whether a node is among the <see cref="Active"/> ones of a role.</summary>
     internal virtual bool IsActive(NodeId node, Role role) => Active(role).Items().Contains(node);
-
-    /// <summary>Whether a node is in the identity table, with any participation status.</summary>
-    internal virtual bool Lists(NodeId node) => true;
 }
 
 /// <summary>The system contracts' part of the execution state after a block, as an opaque value.</summary>

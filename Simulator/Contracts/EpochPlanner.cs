@@ -73,8 +73,8 @@ public sealed record EpochPlanner(EpochTable Table, ContractsSpec Spec)
     /// <summary>The recovery epoch that governance submits when the contracts failed to prepare one.</summary>
     /// <remarks>
     /// FlowEpoch.cdc, recoverEpoch, with the arguments that flow-go's tool prepares (cmd/bootstrap/run/epochs.go): the
-    /// current epoch's non-ejected members, new clusters signed by all their members, and the current keys. Planned
-    /// joins and departures take effect in the next regular epoch.
+    /// current epoch's members, new clusters signed by all their members, and the current keys. It excludes the ejected
+    /// nodes, and those that have unstaked, for which the contract would revert. Joiners wait for the next epoch.
     /// </remarks>
     /// <param name="current">The epoch that is extended.</param>
     /// <param name="counter">The recovery epoch's counter.</param>
@@ -103,8 +103,11 @@ public sealed record EpochPlanner(EpochTable Table, ContractsSpec Spec)
         ServiceEvent.EpochCommit keys, ulong endSeconds, IReadOnlyList<NodeId> without, EpochShape? own)
     {
         EpochShape shape = own ?? new EpochShape(Spec.Views, Spec.StakingViews, Spec.TargetDurationSeconds);
+        IEnumerable<NodeId> unstaked = members.Members.Select(member => member.Id)
+            .Except(Table[IndexOf(keys.Counter + 1)].Members.Select(member => member.Id));
         ServiceEvent.EpochSetup setup = Setup(counter, first, Final(first, shape.Views), shape.StakingViews,
-            shape.TargetDurationSeconds, unchecked(endSeconds + shape.TargetDurationSeconds), without, members);
+            shape.TargetDurationSeconds, unchecked(endSeconds + shape.TargetDurationSeconds),
+            [.. without, .. unstaked], members);
         return new ServiceEvent.EpochRecover(setup, keys with { Counter = counter, ClusterVotes = setup.Clusters });
     }
 
@@ -125,7 +128,7 @@ public sealed record EpochPlanner(EpochTable Table, ContractsSpec Spec)
             durationSeconds, endSeconds);
     }
 
-    /// <summary>An epoch without its ejected nodes.</summary>
+    /// <summary>An epoch without its ejected or unstaked nodes.</summary>
     /// <remarks>The contract and the recovery tool spread the remaining collection nodes evenly. Here the planned
     /// clusters stay if they are still even.</remarks>
     private PlannedEpoch Without(PlannedEpoch planned, IReadOnlyList<NodeId> ejected, ulong counter)

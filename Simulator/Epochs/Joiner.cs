@@ -56,8 +56,7 @@ public sealed class Joiner(JoinStart start) : ICore
     {
         EpochState epochs = ((KeyValueSnapshot)StateKeeper.StateOf(snapshot.Head)).Epochs;
         if (!WillDo(epochs)) return;
-        if (start.Spec.Phase == JoinPhase.AtOnce
-            || IdentityTable.Of(epochs).Any(one => one.Participant.Id == start.Self))
+        if (start.Spec.Phase == JoinPhase.AtOnce || epochs.StatusOf(start.Self) is not null)
         {
             Begin(now, snapshot, into);
             return;

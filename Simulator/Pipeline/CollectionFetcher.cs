@@ -118,14 +118,14 @@ public sealed class CollectionFetcher(
         Await(want, now + want.Wait);
     }
 
-    /// <summary>The preferred or a random guarantor in the identity table; null if all have left it.</summary>
+    /// <summary>The preferred or a random guarantor that may be asked; null if all have left or are ejected.</summary>
     private NodeId? ChooseProvider(Wanted want, NodeId? preferred)
     {
         ReadOnlySpan<NodeId> guarantors = want.Guarantee.Guarantors.Items();
         ulong draw = chance.Draw(want.Guarantee.CollectionId.Value, want.Attempts, 0);
         NodeId chosen = preferred ?? guarantors[(int)Luck.Below(draw, guarantors.Length)];
-        if (Roster.IsListed(chosen, Identities)) return chosen;
-        NodeId[] listed = [.. want.Guarantee.Guarantors.Where(node => Roster.IsListed(node, Identities))];
+        if (Roster.IsAsked(chosen, Identities)) return chosen;
+        NodeId[] listed = [.. want.Guarantee.Guarantors.Where(node => Roster.IsAsked(node, Identities))];
         return listed is [] ? null : listed[Luck.Below(Mix64.Then(draw, 1), listed.Length)];
     }
 

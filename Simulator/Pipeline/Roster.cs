@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using FlowSim.Assignment;
+using FlowSim.ProtocolState;
 
 namespace FlowSim.Pipeline;
 
@@ -40,8 +41,21 @@ public sealed class Roster
     /// <summary>Whether a node is active in a role in a protocol state; always true if the state is null.</summary>
     public static bool May(NodeId node, Role role, CommittedState? state) => state?.IsActive(node, role) != false;
 
-    /// <summary>Whether a node is in a protocol state's identity table; always true if the state is null.</summary>
-    internal static bool IsListed(NodeId node, CommittedState? state) => state?.Lists(node) != false;
+    /// <summary>A node's status as of a block; null outside its identity table. Without epochs, all are active.
+    /// </summary>
+    internal static ParticipationStatus? StatusOf(NodeId node, CommittedState? state) =>
+        state is KeyValueSnapshot known ? known.Epochs.StatusOf(node) : ParticipationStatus.Active;
+
+    internal static bool IsListed(NodeId node, CommittedState? state) => StatusOf(node, state) is not null;
+
+    /// <summary>Whether a node may be asked for collections or receipts (engine/common/requester).</summary>
+    internal static bool IsAsked(NodeId node, CommittedState? state) =>
+        StatusOf(node, state) is not (null or ParticipationStatus.Ejected);
+
+    /// <summary>Whether a node's requests for collections or receipts are answered (the providers' filters in
+    /// cmd/collection/main.go and cmd/execution_builder.go).</summary>
+    internal static bool IsServed(NodeId node, CommittedState? state) =>
+        StatusOf(node, state) is ParticipationStatus.Active or ParticipationStatus.Joining;
 
     public Role RoleOf(NodeId node) => roles[node.Index];
 

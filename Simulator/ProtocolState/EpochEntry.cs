@@ -139,6 +139,16 @@ public sealed record EpochState(EpochEntry? Previous, EpochEntry Current, EpochE
 
     /// <summary>The other epoch whose members are in the identity table.</summary>
     internal EpochEntry? Adjacent => Next ?? Previous;
+
+    /// <summary>A node's status in the identity table; null if that does not list it.</summary>
+    internal ParticipationStatus? StatusOf(NodeId node)
+    {
+        if (Current.HasMember(node))
+            return Current.HasEjected(node) ? ParticipationStatus.Ejected : ParticipationStatus.Active;
+        if (Adjacent is not { } other || !other.HasMember(node)) return null;
+        if (other.HasEjected(node)) return ParticipationStatus.Ejected;
+        return Next is null ? ParticipationStatus.Leaving : ParticipationStatus.Joining;
+    }
 }
 
 /// <summary>Epoch events that a node emits to its own components (state/protocol/events.go).</summary>
@@ -215,24 +225,9 @@ public static class IdentityTable
     /// <summary>The members of the current and the adjacent epoch, in ascending order.</summary>
     /// <remarks>Once the next epoch is set up, its members are added and those of the previous epoch are
     /// dropped.</remarks>
-    public static IReadOnlyList<Identity> Of(EpochState epochs)
-    {
-        List<Identity> identities = [];
-        Add(identities, epochs.Current, ParticipationStatus.Active, except: null);
-        ParticipationStatus others = epochs.Next is null ? ParticipationStatus.Leaving : ParticipationStatus.Joining;
-        if (epochs.Adjacent is { } adjacent) Add(identities, adjacent, others, epochs.Current);
-        identities.Sort((a, b) => a.Participant.Id.CompareTo(b.Participant.Id));
-        return identities;
-    }
-
-    private static void Add(
-        List<Identity> into, EpochEntry epoch, ParticipationStatus status, EpochEntry? except)
-    {
-        var elsewhere = new HashSet<NodeId>();
-        foreach (Participant participant in except?.Setup.Participants ?? []) elsewhere.Add(participant.Id);
-        foreach (Participant participant in epoch.Setup.Participants)
-            if (!elsewhere.Contains(participant.Id))
-                into.Add(new Identity(participant,
-                    epoch.HasEjected(participant.Id) ? ParticipationStatus.Ejected : status));
-    }
+    public static IReadOnlyList<Identity> Of(EpochState epochs) =>
+    [
+        .. epochs.Current.Setup.Participants.UnionBy(epochs.Adjacent?.Setup.Participants ?? [], member => member.Id)
+            .OrderBy(member => member.Id).Select(member => new Identity(member, epochs.StatusOf(member.Id)!.Value)),
+    ];
 }

@@ -52,9 +52,6 @@ public sealed record KeyValueSnapshot(
 
     internal override bool IsActive(NodeId node, Role role) => Epochs.Current.IsActive(node, role);
 
-    internal override bool Lists(NodeId node) =>
-        Epochs.Current.HasMember(node) || Epochs.Adjacent?.HasMember(node) is true;
-
     /// <summary>A chain's root state.</summary>
     /// <exception cref="ArgumentOutOfRangeException">The software cannot read that version, or extensions are too
     /// short.</exception>

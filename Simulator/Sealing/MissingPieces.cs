@@ -82,7 +82,8 @@ internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTi
             entry.DueAt = now + entry.Wait;
         }
 
-        IReadOnlyList<NodeId> executors = start.Roster.Of(Role.Execution, finalized.State);
+        List<NodeId> executors =
+            [.. start.Roster.Of(Role.Execution).Where(one => Roster.IsAsked(one, finalized.State))];
         if (due.Count == 0 || executors.Count == 0) return;
         ulong occasion = unchecked((ulong)now.Nanoseconds);
         NodeId executor = executors[(int)Luck.Below(choice.Draw(occasion), executors.Count)];

@@ -52,7 +52,7 @@ public static class GovernanceFormat
         + "an earlier image. The view does not move, so leave room for a slow rollout. Default false.");
 
     private static readonly Field<WrittenChoice> Eject = new("eject", Applies.Always, ChoiceFormat.Section,
-        "Ejects nodes, with one service event per node.");
+        "Ejects nodes. No contract of Flow emits this event.");
 
     private static readonly Field<long> CounterAhead = new("counter-ahead", Applies.Always, Scalars.Whole(0, 1_000),
         "Error added to the epoch counter of the recovery. The contract reverts a counter that is neither its current "
@@ -82,7 +82,7 @@ public static class GovernanceFormat
         + "from the chain at that time. The participants are those of the current epoch, without ejected nodes.");
 
     private static readonly Field<long> Extension = new("extension-views", Applies.Always, Scalars.Whole(1, Most),
-        "Sets the length of an epoch extension in epoch fallback mode, in views.");
+        "Sets an epoch extension's length in views. No contract of Flow emits this event.");
 
     private static readonly Field<long> Version = new("version", Applies.Always, Scalars.Version(1_000),
         "The new version.", true);
@@ -259,7 +259,7 @@ public static class ProtocolFormat
             spec => spec.Joining.PollInterval,
             (spec, interval) => spec with { Joining = spec.Joining with { PollInterval = interval } }),
         Settings.Of("require-beacon-key", Applies.Always, Scalars.Truth,
-            "Whether a consensus node refuses to restart without its random beacon key for the current epoch.",
+            "Whether a consensus node refuses to start without its random beacon key for the current epoch.",
             spec => spec.Dkg.RequireBeaconKey,
             (spec, isSo) => spec with { Dkg = spec.Dkg with { RequireBeaconKey = isSo } }),
         Settings.Of("access-failover", Applies.WithDkg,

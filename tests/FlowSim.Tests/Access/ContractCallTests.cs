@@ -96,9 +96,9 @@ public sealed class ContractCallTests
     }
 
     [Test]
-    public void Scripts_are_asked_of_executors_as_of_the_last_final_block()
+    public void Scripts_are_asked_of_the_executors_in_the_identity_table_even_if_they_leave()
     {
-        var node = new AccessNode(state: new Membership(0, (Role.Execution, [1])));
+        var node = new AccessNode(state: Membership.OfExecutors(active: [3], leaving: [1]));
         Block block = node.Finalize(1);
         ExecutionReceipt[] receipts = [AccessNode.ReceiptOf(block, 1), AccessNode.ReceiptOf(block, 2)];
         node.Finalize(2, receipts: receipts, seals: [new Seal(block.Id, block.Height, receipts[0].Result)]);

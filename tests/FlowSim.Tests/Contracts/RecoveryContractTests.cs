@@ -45,7 +45,7 @@ public sealed class RecoveryContractTests
     }
 
     [Test]
-    public void A_recovery_has_the_current_members_whoever_was_to_join_or_leave([Values(1UL, 90UL)] ulong counter)
+    public void A_recovery_has_the_current_members_that_have_not_unstaked([Values(1UL, 90UL)] ulong counter)
     {
         EpochPlanner planner = Planned([.. Nodes.Select((node, i) =>
             i is 0 or 4 ? node with { FirstEpoch = 1 } : i is 1 or 5 ? node with { LastEpoch = 0 } : node)]);
@@ -53,9 +53,9 @@ public sealed class RecoveryContractTests
         ServiceEvent.EpochCommit keys = EpochPlanner.RootCommit(current);
         ServiceEvent.EpochSetup setup = planner.Recovery(current, counter, new View(300), keys, 400, [new(6)]).Setup;
         Assert.That(setup.Participants.Select(member => member.Id.Index),
-            Is.EqualTo(Enumerable.Range(0, Nodes.Length).Except([0, 4, 6])));
+            Is.EqualTo(Enumerable.Range(0, Nodes.Length).Except([0, 1, 4, 5, 6])));
         Assert.That(setup.Clusters.SelectMany(cluster => cluster).Select(node => node.Index),
-            Is.EquivalentTo(new[] { 5, 7, 8, 9 }));
+            Is.EquivalentTo(new[] { 7, 8, 9 }));
         Assert.That(planner.Recovery(counter, new View(300), keys, 400, [new(6)]).Setup.Key, Is.EqualTo(setup.Key));
     }
 

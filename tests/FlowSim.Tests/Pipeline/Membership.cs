@@ -1,3 +1,5 @@
+using FlowSim.Tests.ProtocolState;
+
 namespace FlowSim.Tests.Pipeline;
 
 /// <summary>A protocol state that says who may act in which role, and nothing else.</summary>
@@ -14,5 +16,13 @@ internal sealed record Membership(ulong Epoch, params (Role Role, int[] Nodes)[]
 
     public override bool IsEjected(NodeId node) => false;
 
-    internal override bool Lists(NodeId node) => Members.Any(m => m.Nodes.Contains(node.Index));
+    /// <summary>A real protocol state whose identity table has only some execution nodes.</summary>
+    public static KeyValueSnapshot OfExecutors(int[] active, int[]? leaving = null, int[]? joining = null)
+    {
+        EpochState epochs = new(Entry(0, leaving), Entry(1, active)!, Entry(2, joining), IsFallback: false);
+        return SomeEpochs.In(EpochPhase.Staking) with { Epochs = epochs };
+
+        static EpochEntry? Entry(ulong counter, int[]? nodes) => nodes is null ? null : EpochEntry.Of(SomeEpochs.Setup(
+            counter, 100, [.. nodes.Select(node => new Participant(new NodeId(node), Role.Execution, 100))]));
+    }
 }

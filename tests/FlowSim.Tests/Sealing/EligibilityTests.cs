@@ -43,8 +43,9 @@ public sealed class EligibilityTests
     }
 
     [Test]
-    public void Receipts_are_asked_of_executors_as_of_the_last_final_block()
+    public void Receipts_are_asked_of_executors_that_are_active_join_or_leave([Values] bool isLeaving)
     {
+        CommittedState state = Membership.OfExecutors([9], isLeaving ? [11] : null, isLeaving ? null : [11]);
         var asked = new HashSet<int>();
         for (int hour = 0; hour < 40; hour++)
         {
@@ -52,7 +53,7 @@ public sealed class EligibilityTests
             var requests = new ReceiptRequests(SomeChain.Start(0), SealingSpec.FlowGo, now);
             requests.Want(now, SomeChain.Root);
             var into = new Effects();
-            requests.OnTimer(now, Bench.On(Bench.Root, state: new Membership(0, (Role.Execution, [9, 11]))), into);
+            requests.OnTimer(now, Bench.On(Bench.Root, state: state), into);
             asked.Add(into[0].To.Index);
         }
 
@@ -60,13 +61,11 @@ public sealed class EligibilityTests
     }
 
     [Test]
-    public void Chunk_data_is_asked_of_executors_as_of_the_last_final_block()
+    public void Chunk_data_is_asked_of_executors_as_of_the_executed_block()
     {
-        ExecutionResult result = SomeResults.Executed(SomeChain.Line(SomeChain.Root, 1))[0];
-        var requester = new ChunkRequester(SomeChain.Start(12), VerificationSpec.FlowGo)
-        {
-            Finalized = Bench.On(Bench.Root, state: new Membership(0, (Role.Execution, [10]))),
-        };
+        ExecutionResult result =
+            Bench.Execute(Bench.On(Bench.Root, state: Membership.OfExecutors([10])), Bench.RootResult);
+        var requester = new ChunkRequester(SomeChain.Start(12), VerificationSpec.FlowGo);
         var files = new ResultFiles([], SomeChain.RootSeal);
         files.Take(new ExecutionReceipt(new NodeId(9), result), SomeChain.Root.Id);
         var into = new Effects();

@@ -100,7 +100,7 @@ public sealed class EpochRecoveryTests
 
     /// <summary>One is to leave and one to join with the epoch that fails to be prepared.</summary>
     [Test]
-    public void Who_was_to_join_or_leave_does_so_with_the_epoch_after_the_recovered_one()
+    public void A_leaver_misses_the_recovery_epoch_and_a_joiner_comes_after_it()
     {
         EpochLife life = EpochLife.Of(EpochWorld.Of(2,
             EpochWorld.Consensus((0, 0), (0, Stays), (0, Stays), (0, Stays), (0, Stays), (0, Stays), (0, Stays),
@@ -112,7 +112,7 @@ public sealed class EpochRecoveryTests
             Assert.That(Verdicts(life), Is.EqualTo(new[] { Taken }));
             Assert.That(life.Voters(EpochWorld.Views, OnceExtended - 1), Is.EqualTo(Enumerable.Range(0, 7)),
                 "in the extension the old committee");
-            Assert.That(life.Voters(OnceExtended, Regular - 1), Is.EqualTo(Enumerable.Range(0, 7)));
+            Assert.That(life.Voters(OnceExtended, Regular - 1), Is.EqualTo(Enumerable.Range(1, 6)));
             Assert.That(life.Voters(Regular, Regular + 25), Is.EqualTo(Enumerable.Range(1, 7)));
             Assert.That(votes, Is.Not.Empty.And.All.Property(nameof(Message.Vote.HasBeaconShare)).True);
         });

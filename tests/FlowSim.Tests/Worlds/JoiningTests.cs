@@ -67,9 +67,13 @@ public sealed class JoiningTests
     }
 
     [Test]
-    public void Who_comes_too_late_begins_within_its_epoch()
+    public void Who_comes_too_late_begins_within_its_epoch_if_it_requires_no_key()
     {
-        EpochLife life = EpochLife.Of(World(start: 170).Until(Views + 80));
+        RunSpec spec = World(start: 170).Until(Views + 80);
+        EpochLife life = EpochLife.Of(spec with
+        {
+            Protocol = spec.Protocol! with { Dkg = spec.Protocol.Dkg with { RequireBeaconKey = false } },
+        });
         (SimTime at, _, Notice.Bootstrapped born) = life.Heard<Notice.Bootstrapped>().Single();
         Assert.Multiple(() =>
         {
