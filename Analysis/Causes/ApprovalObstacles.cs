@@ -34,13 +34,10 @@ internal sealed class ApprovalObstacles(RunSpec spec, NodeConditions nodes, Unse
         Blocker unavailable = Found(StallCause.UnavailableVerifiers, chunk, nodes.Named(absent));
         if (absent.Values.Count(how => how is not NodeStallState.CatchingUp) > spare) return unavailable;
         if (Unserved(chunk, owing) is { } unserved) return unserved;
-        if (absent.Count > spare) return unavailable;
 
         var awaited = NodeConditions.Involved(owing, node => Hindrance(node) ?? Activity(node, chunk));
-        return Found(StallCause.NotVerified, chunk, nodes.Named(awaited)) with
-        {
-            Faults = ActiveFaults.Around(spec, at, owing, Role.Execution, Role.Consensus),
-        };
+        Blocker wait = absent.Count > spare ? unavailable : Found(StallCause.NotVerified, chunk, nodes.Named(awaited));
+        return nodes.Formats.Explain(wait, at, owing, Role.Execution, Role.Consensus);
 
         NodeStallState? Hindrance(int node) => workers.Absence(node, at) ?? workers.Lag(node, result.Height, including);
     }
@@ -87,7 +84,7 @@ internal sealed class ApprovalObstacles(RunSpec spec, NodeConditions nodes, Unse
         StallCause cause = working < spec.Pipeline!.Sealing.RequiredExecutors
             ? StallCause.TooFewExecutionNodes
             : StallCause.MissingChunkData;
-        return Found(cause, chunk, nodes.Named(absent));
+        return Found(cause, chunk, nodes.Named(absent)) with { IsExecuted = true };
     }
 
     private NodeStallState? Activity(int node, int chunk) => StatusOf(node, chunk) switch

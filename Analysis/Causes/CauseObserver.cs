@@ -49,14 +49,15 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         workers = new WorkerConditions(spec, nodes, work, Course);
         seals = new SealingObstacles(spec, nodes, work, workers, finality);
         collections = new CollectionObstacles(spec, nodes, finality, found);
-        forwarding = new ForwardingStalls(spec, finality, found);
+        forwarding = new ForwardingStalls(spec, nodes, finality, found, () => found.Concat(clusters?.Found ?? []));
         throttle = new ThrottleStalls(finality, found);
         finalization = new StallTracker(StalledStage.Finalization, FinalityObstacle, found);
         if (spec.Pipeline is null) return;
         clusters = new ClusterStalls(spec, nodes, finality, collections);
         backlog = new ExecutionBacklog(finality, found);
-        sealing = new StallTracker(StalledStage.Sealing, SealingObstacle, found);
-        execution = new StallTracker(StalledStage.Execution, ExecutionObstacle, unexecuted);
+        sealing = new StallTracker(StalledStage.Sealing, SealingObstacle, found) { IsPlanned = seals.IsPlanned };
+        execution = new StallTracker(StalledStage.Execution, ExecutionObstacle, unexecuted)
+        { IsPlanned = seals.IsPlanned };
     }
 
     public CourseRecorder Course { get; }
@@ -104,7 +105,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         }
     }
 
-    public void Ingested(SimTime at, ClusterId cluster, TransactionId transaction) => forwarding.End(at, at);
+    public void Ingested(SimTime at, ClusterId cluster, TransactionId transaction) => forwarding.Forwarded(at, at);
 
     public void Collected(SimTime at, ClusterId cluster, Block clusterBlock) => throttle.Collected(clusterBlock, at);
 
@@ -125,9 +126,10 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         sealing?.End(end, isHalted: false, nodes);
         execution?.End(end, isHalted: false, nodes);
         collections.End(end);
-        forwarding.End(end, null);
+        forwarding.Forwarded(end, null);
         clusters?.End(end);
         throttle.End(end, null);
+        forwarding.Included(end, null);
         backlog?.End(end, null);
         epochs.End(end);
         return kept = [.. found.GroupBy(one => one.Of).SelectMany(Longest).Concat(Longest(clusters?.Found ?? []))
@@ -204,6 +206,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         clusters?.FollowEpoch(at);
         backlog?.Finalized(Course.ExecutedHeight, at);
         finalization.Advance(at, finality.View);
+        if (block.Payload is Payload.Main { Guarantees.Count: > 0 }) forwarding.Included(at, at);
         if (work.Sealed > before) sealing?.Advance(at, finality.View);
         Schedule();
     }

@@ -37,7 +37,7 @@ internal sealed class ClusterObstacles : ConsensusObstacles
         heights = new Height[spec.Nodes.Count];
     }
 
-    protected override StallCause LostQuorum => StallCause.LostClusterQuorum;
+    protected override Role Members => Role.Collection;
 
     /// <summary>Handles a notice of a member's replica, and says whether the cluster finalized a new block.</summary>
     public bool Advances(int node, Notice inner, SimTime at)
@@ -70,10 +70,6 @@ internal sealed class ClusterObstacles : ConsensusObstacles
         if (committee.IndexOf(new NodeId(node)) < 0) return;
         switch (notice)
         {
-            case Notice.Unreadable
-            { Kind: MessageKind.ClusterProposal or MessageKind.ClusterVote or MessageKind.ClusterTimeout }:
-                Dissenters[node] = NodeStallState.CannotDecode;
-                break;
             case Notice.Started started:
                 Started(node, started.IsRestart, at);
                 break;

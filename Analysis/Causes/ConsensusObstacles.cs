@@ -24,14 +24,16 @@ internal abstract class ConsensusObstacles(
 
     protected NodeConditions Nodes => nodes;
 
-    /// <summary>The nodes that have dropped or rejected consensus messages since the last finalization.</summary>
+    /// <summary>The nodes that have rejected proposals since the last finalization.</summary>
     protected Dictionary<int, NodeStallState> Dissenters { get; } = [];
 
     /// <summary>Whether a proposal since the last finalization was too large to publish.</summary>
     protected bool IsOversized { get; set; }
 
-    /// <summary>The cause if too few members vote.</summary>
-    protected abstract StallCause LostQuorum { get; }
+    /// <summary>The role of the committee's members.</summary>
+    protected abstract Role Members { get; }
+
+    private StallCause LostQuorum => Members is Role.Consensus ? StallCause.LostQuorum : StallCause.LostClusterQuorum;
 
     public void Enter(Notice.EnteredView entered, SimTime at)
     {
@@ -80,27 +82,35 @@ internal abstract class ConsensusObstacles(
         if (!NodeConditions.HasQuorum(committee, missing.Keys)) return Of(LostQuorum, missing);
         if (IsOversized) return Of(StallCause.OversizedProposal, []);
         var silent = nodes.Missing(committee, at, node => Absence(node, at) ?? Dissent(node));
-        return NodeConditions.HasQuorum(committee, silent.Keys) ? null : Of(LostQuorum, silent);
+        return NodeConditions.HasQuorum(committee, silent.Keys) ? null : OfMembers(LostQuorum, silent, at);
     }
 
     /// <summary>Why views fail although a quorum receives and accepts proposals.</summary>
     protected Blocker OfViews(Committee committee, SimTime at)
     {
         var unready = nodes.Missing(committee, at, node => Unreadiness(node, at));
-        if (!NodeConditions.HasQuorum(committee, unready.Keys)) return Of(LostQuorum, unready);
-        if (Dissenters.Count == 0 && shortTimeouts.AreEvident(View, at)) return Of(StallCause.ShortTimeout, []);
-        return OfLeaders(at, unready) ?? FailingViews(committee, at);
-    }
+        if (!NodeConditions.HasQuorum(committee, unready.Keys)) return OfMembers(LostQuorum, unready, at);
 
-    /// <summary>What the views show if no node is to blame, with the faults that disturb the members.</summary>
-    private Blocker FailingViews(Committee committee, SimTime at)
-    {
         int[] members = [.. committee.Members.ToArray().Select(member => member.Index)];
-        FaultKinds faults = ActiveFaults.Around(spec, at, members, spec.Nodes[members[0]].Role, Role.Consensus);
-        if (spec.Liars.Any(liar => members.Any(liar.Nodes.Contains))) faults |= FaultKinds.ByzantineNodes;
         // On a bad network, even the timeout objects may not arrive to form a TC.
         StallCause cause = hasTimedOut || at > enteredAt + timeout ? StallCause.TimedOutViews : StallCause.LongViews;
-        return Of(cause, []) with { Faults = faults };
+        Blocker failing = nodes.Formats.Explain(Of(cause, []), at, members, Members, Role.Consensus);
+        if (failing.Cause == cause && Dissenters.Count == 0 && shortTimeouts.AreEvident(View, at))
+            return Of(StallCause.ShortTimeout, []);
+        if (spec.Liars.Any(liar => members.Any(liar.Nodes.Contains)))
+            failing = failing with { Faults = failing.Faults | FaultKinds.ByzantineNodes };
+        return OfLeaders(at, unready) ?? failing;
+    }
+
+    /// <summary>Members that lack blocks may only be unable to read them. In a cluster, that includes those that reject
+    /// proposals, as they do not know the reference blocks.</summary>
+    private Blocker OfMembers(StallCause cause, SortedDictionary<int, NodeStallState> involved, SimTime at)
+    {
+        int[] lagging = [.. involved.Where(one => LacksBlocks(one.Value)).Select(one => one.Key)];
+        return nodes.Formats.Explain(Of(cause, involved), at, lagging, Members, Role.Consensus);
+
+        bool LacksBlocks(NodeStallState how) => how is NodeStallState.CatchingUp or NodeStallState.BehindCluster
+            || (how is NodeStallState.RejectsProposals && Members is Role.Collection);
     }
 
     private NodeStallState? Unreadiness(int node, SimTime at) => Absence(node, at) ?? Lag(node, at);
@@ -124,6 +134,7 @@ internal abstract class ConsensusObstacles(
         // A view that outlasts its timeout waits for something other than a leader.
         if (leaderless != View || at > enteredAt + timeout + StallTracker.Onset) return null;
         if (HasGrown(timeout)) grownTimeout = SimDuration.Max(grownTimeout, timeout);
-        return Of(StallCause.UnavailableLeaders, failedLeaders) with { Timeout = grownTimeout };
+        Blocker found = OfMembers(StallCause.UnavailableLeaders, failedLeaders, at);
+        return found.Cause is StallCause.UnavailableLeaders ? found with { Timeout = grownTimeout } : found;
     }
 }

@@ -158,6 +158,7 @@ internal sealed class CourseRecorder
         Notice.Restored { Backup: not null } => (Kind.Restored, 0, default),
         Notice.Bootstrapped => (Kind.Bootstrapped, 0, default),
         Notice.NotInSnapshot => (Kind.NotInSnapshot, 0, default),
+        Notice.BeaconKeyMissing => (Kind.BeaconKeyMissing, 0, default),
         Notice.StoppedAtBoundary stop => (Kind.StoppedAtBoundary, 0, stop.Boundary),
         Notice.OutsideVersionRange stop => (Kind.OutsideVersionRange, stop.IsTooNew ? 1 : 0, stop.Height),
         Notice.UnsupportedVersion stop => (Kind.UnsupportedVersion, (long)stop.Version, default),

@@ -23,16 +23,20 @@ internal sealed class ExecutionObstacles(
             .Where(node => lacking[node] is not (NodeStallState.CatchingUp or NodeStallState.LoadingState))];
         if (unable.Length > spare) return tooFew;
         int[] awaited = [.. all.Except(agreeing).Except(unable)];
+        var leaving = NodeConditions.Involved(awaited, node => IsRefused(node) ? NodeStallState.Leaving : null);
+        if (unable.Length + leaving.Count > spare)
+            return new Blocker(StallCause.MissingCollection, block.Height.Value, nodes.Named(leaving));
         Blocker[] unserved = [.. awaited.Select(node => MissingCollection(node, at)).OfType<Blocker>()];
         if (unable.Length + unserved.Length > spare) return unserved.MaxBy(one => one.Height)!;
-        if (lacking.Count > spare) return tooFew;
+        // Loading takes its time, whatever messages arrive.
+        if (unable.Length + lacking.Values.Count(how => how is NodeStallState.LoadingState) > spare) return tooFew;
 
-        return new Blocker(StallCause.NotExecuted, block.Height.Value,
-            nodes.Named(NodeConditions.Involved(awaited, node => Hindrance(node, block, at) ?? Activity(node))))
-        {
-            Faults = ActiveFaults.Around(spec, at, awaited, Role.Collection, Role.Consensus),
-        };
+        Blocker wait = lacking.Count > spare ? tooFew : new Blocker(StallCause.NotExecuted, block.Height.Value,
+            nodes.Named(NodeConditions.Involved(awaited, node => Hindrance(node, block, at) ?? Activity(node))));
+        return nodes.Formats.Explain(wait, at, awaited, Role.Collection, Role.Consensus);
     }
+
+    private bool IsRefused(int node) => Unfetched(node).Any() && !Roster.IsServed(new NodeId(node), chain.Final.State);
 
     private NodeStallState? Hindrance(int node, Block block, SimTime at) => workers.Absence(node, at)
         ?? (workers.ResultOf(node, block.Id) is null ? workers.Lag(node, block.Height) : NodeStallState.OtherResult);
@@ -68,9 +72,12 @@ internal sealed class ExecutionObstacles(
         select new Blocker(StallCause.MissingCollection, height.Value, nodes.Named(absent))).FirstOrDefault();
 
     private NodeStallState? GuarantorAbsence(int guarantor, int executor, SimTime at) =>
-        Roster.IsListed(new NodeId(guarantor), chain.Final.State)
-            ? nodes.Absence(guarantor, at, [new NodeId(executor)])
-            : NodeStallState.Departed;
+        Roster.StatusOf(new NodeId(guarantor), chain.Final.State) switch
+        {
+            null => NodeStallState.Departed,
+            ProtocolState.ParticipationStatus.Ejected => NodeStallState.Ejected,
+            _ => nodes.Absence(guarantor, at, [new NodeId(executor)]),
+        };
 
     private IEnumerable<Guarantee> Unfetched(int node) =>
         workers.Executors[node] is { NextBlock.Payload: Payload.Main payload } running

@@ -17,7 +17,7 @@ internal sealed class FinalityObstacles(
     /// <summary>The highest block that any node finalized.</summary>
     public Block Final { get; private set; } = directory.Root;
 
-    protected override StallCause LostQuorum => StallCause.LostQuorum;
+    protected override Role Members => Role.Consensus;
 
     public void Finalized(Block block)
     {
@@ -29,9 +29,6 @@ internal sealed class FinalityObstacles(
     {
         switch (notice)
         {
-            case Notice.Unreadable { Kind: MessageKind.Proposal or MessageKind.Vote or MessageKind.Timeout }:
-                Dissenters[node] = NodeStallState.CannotDecode;
-                break;
             case Notice.StateMismatch:
             case Notice.Rejected { Reason: RejectReason.WrongLeader or RejectReason.InvalidPayload }:
                 Dissenters[node] = NodeStallState.RejectsProposals;

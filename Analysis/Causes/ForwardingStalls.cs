@@ -4,40 +4,63 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Records the periods in which a fault keeps running access nodes from forwarding any transaction.</summary>
+/// <summary>Records the periods in which a fault keeps running access nodes from forwarding any transaction, or a
+/// message format keeps all transactions out of the blocks.</summary>
 /// <remarks><see cref="CollectionObstacles"/> records those in which nodes are absent, or refuse.</remarks>
-internal sealed class ForwardingStalls(RunSpec spec, FinalityObstacles chain, List<Disruption> found)
+/// <param name="known">The disruptions so far, with those of single clusters.</param>
+internal sealed class ForwardingStalls(RunSpec spec, NodeConditions nodes, FinalityObstacles chain,
+    List<Disruption> found, Func<IEnumerable<Disruption>> known)
 {
-    /// <summary>The first submission since a collection node last took a transaction; null for none.</summary>
-    private SimTime? waitingSince;
+    /// <summary>The first submission since a collection node last took a transaction, and since a finalized block last
+    /// had a guarantee; null for none.</summary>
+    private SimTime? waitingSince, excludedSince;
 
     /// <summary>The faults at the later submissions. A single one that is lost at a low load shows no stall.</summary>
     private FaultKinds faults;
 
-    private int[] AccessNodes => field ??=
-        [.. spec.Nodes.Index().Where(node => node.Item.Role is Role.Access).Select(node => node.Index)];
+    /// <summary>The message format at a later submission; null for none.</summary>
+    private Blocker? format;
+
+    private int[] AccessNodes => field ??= NodesOf(Role.Access);
+
+    private int[] Collectors => field ??= NodesOf(Role.Collection);
+
+    private Blocker NotForwarded => new(StallCause.NotForwarded, chain.Final.Height.Next.Value, []);
 
     public void Submitted(SimTime at)
     {
-        waitingSince ??= at;
-        if (at - waitingSince.Value <= Layer.Tolerance) return;
+        (waitingSince, excludedSince) = (waitingSince ?? at, excludedSince ?? at);
         // A partition makes the access nodes absent, which is the more exact cause.
-        faults |= ActiveFaults.Around(spec, at, AccessNodes, Role.Collection) & ~FaultKinds.Partition;
+        if (at - waitingSince.Value > Layer.Tolerance)
+            faults |= ActiveFaults.Around(spec, at, AccessNodes, Role.Collection) & ~FaultKinds.Partition;
+        if (format is not null || at - excludedSince.Value <= Layer.Tolerance) return;
+        if (nodes.Formats.Explain(NotForwarded, at, Collectors, Role.Access, Role.Collection, Role.Consensus)
+            is { Cause: StallCause.MessageFormat } unreadable) format = unreadable;
     }
 
     /// <param name="until">Null if the run ends.</param>
-    public void End(SimTime at, SimTime? until)
+    public void Forwarded(SimTime at, SimTime? until)
     {
-        if (waitingSince is { } since && faults is not FaultKinds.None && !HasOtherCause(new Outage(since, until)))
-        {
-            Blocker blocker = new(StallCause.NotForwarded, chain.Final.Height.Next.Value, []) { Faults = faults };
-            found.Add(new(StalledStage.Collection, new Outage(since, until), chain.View.Value, blocker, at - since));
-        }
-
+        // No transaction arrives either while the clusters are down or refuse, whatever the links do.
+        if (waitingSince is { } since && faults is not FaultKinds.None
+            && !found.Exists(one => one.Of is StalledStage.Collection && one.During.Overlaps(new(since, until))))
+            Add(NotForwarded with { Faults = faults }, since, at, until);
         (waitingSince, faults) = (null, FaultKinds.None);
     }
 
-    /// <summary>No transaction arrives either while the clusters are down or refuse, whatever the links do.</summary>
-    private bool HasOtherCause(Outage wait) =>
-        found.Exists(one => one.Of is StalledStage.Collection && one.During.Overlaps(wait));
+    /// <param name="until">Null if the run ends.</param>
+    public void Included(SimTime at, SimTime? until)
+    {
+        // Another stall accounts for the wait if it lasted about as long.
+        if (excludedSince is { } since && format is not null && !known().Any(one =>
+            one.Of is StalledStage.Collection or StalledStage.Finalization && one.During.Overlaps(new(since, until))
+            && !(one.During.Until + StallSamples.Aftermath < at))) Add(format, since, at, until);
+        (excludedSince, format) = (null, null);
+    }
+
+    private void Add(Blocker obstacle, SimTime since, SimTime at, SimTime? until) =>
+        found.Add(new(StalledStage.Collection, new Outage(since, until), chain.View.Value, obstacle, at - since));
+
+    private int[] NodesOf(Role role) =>
+        [.. spec.Nodes.Index().Where(node => node.Item.Role == role).Select(node => node.Index)];
 }

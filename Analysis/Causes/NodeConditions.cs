@@ -18,8 +18,11 @@ internal sealed class NodeConditions(RunSpec spec)
 
     public RunSpec Spec => spec;
 
+    public UnreadableMessages Formats => field ??= new UnreadableMessages(spec, this);
+
     public void On(int node, Notice notice, SimTime at)
     {
+        Formats.On(node, notice, at);
         switch (notice)
         {
             case Notice.Started:

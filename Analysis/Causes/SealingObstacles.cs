@@ -80,14 +80,16 @@ internal sealed class SealingObstacles(
         if (OverdueDrain(block, at) is { } overdue) return overdue;
 
         Blocker found = AtFurthestStage(block, at);
-        if (!found.Cause.Has(CauseTrait.Residual)) return found;
-        if (UnreadableFormat(block, at) is { } unreadable) return unreadable;
         return found.Cause is StallCause.NotExecuted && backlog is not null ? Waiting(backlog.Cause, []) : found;
     }
 
     /// <summary>Why no node executes the block after a height; null if none is finalized.</summary>
     public Blocker? OfExecution(SimTime at, Height executed) =>
         work.FirstAbove(executed) is { } block ? OverdueDrain(block, at) ?? execution.At(at, block, []) : null;
+
+    /// <summary>Whether an obstacle is a drain's stop of execution, within its planned window.</summary>
+    public bool IsPlanned(Blocker found, SimTime at) =>
+        found.Cause is StallCause.TooFewExecutionNodes && awaited.Count > 0 && at <= windowEnd;
 
     private Blocker? OverdueDrain(Block block, SimTime at) =>
         awaited.Count > 0 && at > windowEnd && block.Height >= workers.DrainsAt
@@ -131,11 +133,11 @@ internal sealed class SealingObstacles(
             .Select((verifiers, chunk) => approvals.Unverified(chunk, verifiers, including.Height))
             .OfType<Blocker>().MinBy(found => found.Cause);
         if (unverified is { Cause: not StallCause.NotVerified }) return unverified;
-        return DroppedApprovals(including, idle) ?? receipts ?? unverified ?? approvals.Lost()
-            ?? Waiting(StallCause.SealNotIncluded, []) with
-            {
-                Faults = ActiveFaults.Around(spec, at, leaders, Role.Verification, Role.Consensus),
-            };
+        if ((DroppedApprovals(including, idle) ?? receipts ?? unverified) is { } earlier) return earlier;
+        if (approvals.Lost() is { } lost)
+            return nodes.Formats.Explain(lost, at, leaders, Role.Verification) with { Faults = FaultKinds.None };
+        Blocker unsealed = Waiting(StallCause.SealNotIncluded, []);
+        return nodes.Formats.Explain(unsealed, at, leaders, Role.Verification, Role.Consensus);
     }
 
     private Blocker? MissingReceipts(ExecutionResult result, int[] executors, SimTime at)
@@ -145,10 +147,7 @@ internal sealed class SealingObstacles(
         if (unheard.Length <= spare) return null;
         var silent = NodeConditions.Involved(unheard, workers.Silence);
         if (silent.Count > spare) return Waiting(StallCause.TooFewExecutionNodes, nodes.Named(silent));
-        return Waiting(StallCause.ReceiptsNotIncluded, []) with
-        {
-            Faults = ActiveFaults.Around(spec, at, unheard, Role.Consensus),
-        };
+        return nodes.Formats.Explain(Waiting(StallCause.ReceiptsNotIncluded, []), at, unheard, Role.Consensus);
     }
 
     private Blocker? DroppedApprovals(Block including, int[] leaders)
@@ -157,15 +156,6 @@ internal sealed class SealingObstacles(
         var dropping = NodeConditions.Involved(workers.Roster.Of(Role.Consensus).Select(node => node.Index),
             node => needs.HasDropped(node, including) ? NodeStallState.DropsApprovals : null);
         return leaders.All(dropping.ContainsKey) ? Waiting(StallCause.DroppedApprovals, nodes.Named(dropping)) : null;
-    }
-
-    private Blocker? UnreadableFormat(Block block, SimTime at)
-    {
-        int[] sealers = [.. workers.Roster.Of(Role.Consensus, block.State).Select(node => node.Index)
-            .Where(node => workers.Absence(node, at) is null)];
-        if (sealers is [] || !sealers.All(workers.CannotDecode)) return null;
-        return Waiting(StallCause.MessageFormat,
-            [.. sealers.Select(one => nodes.Named(one, NodeStallState.CannotDecode))]);
     }
 
     private void AwaitVerifiers(Upgrades.UpgradeSpec upgrade, SimTime at)

@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Causes;
@@ -6,7 +5,9 @@ namespace FlowSim.Analysis.Causes;
 /// <summary>The obstacle of a stall at one time.</summary>
 /// <param name="For">The time since the sample before.</param>
 /// <param name="Repairs">How many steps of repairs operators had taken since the stall began.</param>
-internal readonly record struct StallSample(Blocker Obstacle, SimTime At, SimDuration For, int Repairs)
+/// <param name="IsPlanned">Whether it is a drain's stop, within the planned window.</param>
+internal readonly record struct StallSample(
+    Blocker Obstacle, SimTime At, SimDuration For, int Repairs, bool IsPlanned = false)
 {
     public StallCause Cause => Obstacle.Cause;
 }
@@ -54,15 +55,11 @@ internal static class StallSamples
     private static bool IsOfRepair(StallSample sample) => sample.Repairs > 0
         && sample.Cause is not StallCause.Repair && sample.Obstacle.Nodes.Any(node => node.IsRestarting);
 
-    /// <summary>The aftermath of an obstacle does not count against it, and neither does a drain's planned stop against
-    /// its unplanned wait.</summary>
-    private static StallSample[] Longest(IEnumerable<StallSample> some)
-    {
-        var causes = some.ToLookup(one => one.Cause);
-        var longest = causes
-            .MaxBy(same => (!same.Key.Has(CauseTrait.Residual) || same.Total() > Aftermath, same.Total()));
-        if (longest is null) return [];
-        IEnumerable<StallSample> late = causes[StallCause.LateVerifiers];
-        return [.. longest.Key is StallCause.TooFewExecutionNodes && late.Total() > Layer.Tolerance ? late : longest];
-    }
+    /// <summary>The aftermath of an obstacle does not count against it, and a drain's planned window does not count at
+    /// all.</summary>
+    private static StallSample[] Longest(IEnumerable<StallSample> some) =>
+    [
+        .. some.GroupBy(one => one.Cause).MaxBy(same => (!same.Key.Has(CauseTrait.Residual) || same.Total() > Aftermath,
+            same.Where(one => !one.IsPlanned).Total()))?.AsEnumerable() ?? [],
+    ];
 }

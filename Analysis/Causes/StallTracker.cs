@@ -30,6 +30,9 @@ internal sealed class StallTracker(StalledStage of, Func<SimTime, Blocker?> exam
     /// <inheritdoc cref="Disruption.WasDiagnosed"/>
     public bool WasDiagnosed { get; set; }
 
+    /// <inheritdoc cref="SealingObstacles.IsPlanned"/>
+    public Func<Blocker, SimTime, bool> IsPlanned { get; init; } = (_, _) => false;
+
     public void Advance(SimTime at, View newest)
     {
         if (samples.Count > 0 && samples.Total() + (at - sampledAt) > Layer.Tolerance)
@@ -43,7 +46,8 @@ internal sealed class StallTracker(StalledStage of, Func<SimTime, Blocker?> exam
 
     public void Sample(SimTime at)
     {
-        if (examine(at) is { } obstacle) samples.Add(new StallSample(obstacle, at, at - sampledAt, repairs));
+        if (examine(at) is { } obstacle)
+            samples.Add(new StallSample(obstacle, at, at - sampledAt, repairs, IsPlanned(obstacle, at)));
         (sampledAt, Due) = (at, at + SimDuration.Max(SimDuration.FromSeconds(1), (at - Since).Times(1, Resolution)));
     }
 

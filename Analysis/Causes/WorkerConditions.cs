@@ -16,9 +16,6 @@ internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, Unsea
     /// <summary>The height at which each running node has stopped executing for a drain.</summary>
     private readonly Dictionary<int, Height> drained = [];
 
-    /// <summary>The nodes that have dropped their input to sealing, as it was in a format they cannot read.</summary>
-    private readonly HashSet<int> unreading = [];
-
     /// <summary>The heights at which nodes have crashed with their current image.</summary>
     private readonly HashSet<(int Node, Height Height)> crashes = [];
 
@@ -41,7 +38,6 @@ internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, Unsea
         {
             case Notice.Started { IsRestart: true } or Notice.Bootstrapped:
                 interruptions[node] ??= NodeStallState.CatchingUp;
-                unreading.Remove(node);
                 drained.Remove(node);
                 break;
             case Notice.Stopped:
@@ -65,14 +61,8 @@ internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, Unsea
             case Notice.StoppedAtBoundary:
                 outdated[node] = nodes.ImageOf(node);
                 break;
-            case Notice.Unreadable { Kind: MessageKind.ChunkDataResponse or MessageKind.CollectionResponse }:
-            case Notice.Unreadable { Kind: MessageKind.Approval or MessageKind.ReceiptResponse }:
-                unreading.Add(node);
-                break;
         }
     }
-
-    public bool CannotDecode(int node) => unreading.Contains(node);
 
     /// <summary>Why a node does not run, or does not reach the consensus nodes; null if it does both.</summary>
     public NodeStallState? Absence(int node, SimTime at) => nodes.Absence(node, at, Roster.Of(Role.Consensus));
@@ -88,7 +78,6 @@ internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, Unsea
     /// <param name="assigning">For a verifier, the later block that gives it this work.</param>
     public NodeStallState? Lag(int node, Height block, Height? assigning = null)
     {
-        if (CannotDecode(node)) return NodeStallState.CannotDecode;
         if (crashes.Contains((node, block))) return NodeStallState.CrashedOnChunk;
         if (drained.TryGetValue(node, out Height stop) && block >= stop)
             return stop == DrainsAt ? NodeStallState.Outdated : NodeStallState.StoppedByOperator;

@@ -55,7 +55,7 @@ internal enum StallCause : byte
 
     OversizedProposal,
 
-    /// <summary>No available consensus node can decode the receipts or approvals that it gets.</summary>
+    /// <summary>A stage waits for nodes that cannot read each other's messages.</summary>
     MessageFormat,
 
     /// <summary>The views ran past the last committed epoch before an extension was finalized.</summary>
@@ -221,6 +221,9 @@ internal enum NodeStallState : byte
     VerifiesChunk,
     WithholdsApproval,
     LacksApprovals,
+
+    /// <summary>An execution node lacks a collection, and is no longer served as it is not a member.</summary>
+    Leaving,
 }
 
 /// <summary>A node's part in a disruption.</summary>
@@ -244,6 +247,9 @@ internal sealed record Blocker(StallCause Cause, ulong Height, IReadOnlyList<Inv
 
     /// <summary>The faults that disturbed the waiting stage, if no node is to blame.</summary>
     public FaultKinds Faults { get; init; }
+
+    /// <summary>Whether the block has its result, and lacks execution nodes only to serve its chunk data.</summary>
+    public bool IsExecuted { get; init; }
 }
 
 /// <summary>A period in which a stage stalls or falls behind, or of epoch fallback mode, with its cause.</summary>

@@ -29,6 +29,9 @@ internal enum LandmarkKind : byte
 
     // The notice of the same name, with the live change's index as the block.
     ConfigSet,
+
+    // The notice of the same name.
+    BeaconKeyMissing,
 }
 
 /// <summary>A rare event of a run.</summary>

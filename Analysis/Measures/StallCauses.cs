@@ -100,11 +100,14 @@ internal static class StallCauses
                 $"a live change to 0 approvals made consensus nodes drop those that {block} still needed",
                 CauseTrait.BlocksSeal),
             StallCause.MissingChunkData => new("missing chunk data", $"no execution node could serve {chunk}"),
-            StallCause.MissingCollection when HaveAllLeft(found.Nodes) => new("a collection whose guarantors have left",
-                $"all guarantors of a collection of {block} had left the network"),
+            StallCause.MissingCollection when AreAll(NodeStallState.Departed) =>
+                new("a collection whose guarantors have left",
+                    $"all guarantors of a collection of {block} had left the network"),
+            StallCause.MissingCollection when AreAll(NodeStallState.Leaving) => new("leaving execution nodes",
+                $"{block} needed leaving execution nodes, which collection nodes no longer served"),
             StallCause.MissingCollection => new("a missing collection", $"no node could serve a collection of {block}"),
-            StallCause.TooFewExecutionNodes =>
-                new("too few execution nodes", $"too few execution nodes could supply a result for {block}",
+            StallCause.TooFewExecutionNodes => new("too few execution nodes",
+                $"too few execution nodes could supply {(found.IsExecuted ? "chunk data" : "a result")} for {block}",
                 CauseTrait.LacksNodes),
             StallCause.NoMatchingResults => new("no two execution nodes have the same result",
                 $"no two execution nodes have the same result for {block}", CauseTrait.BlocksSeal),
@@ -121,8 +124,7 @@ internal static class StallCauses
             StallCause.ShortTimeout => new("a timeout that is too short", "the timeout was too short for a view"),
             StallCause.Repair => new("a repair", "a repair stopped nodes that were working", CauseTrait.LacksNodes),
             StallCause.OversizedProposal => new("oversized proposals", "proposals were too large for gossip"),
-            StallCause.MessageFormat =>
-                new("a message format", $"the receipts or approvals of {block} were unreadable"),
+            StallCause.MessageFormat => Waits("a message format", "nodes could not read a message format"),
             StallCause.NoCommittedEpoch => new("no committed epoch", "the views ran past the last committed epoch"),
             StallCause.EpochFallback =>
                 new("a missed commit deadline", Invariant($"epoch {found.Index} was not committed by its deadline")),
@@ -160,8 +162,7 @@ internal static class StallCauses
             _ => throw new ArgumentOutOfRangeException(nameof(found)),
         };
 
-        static bool HaveAllLeft(IReadOnlyList<InvolvedNode> nodes) =>
-            nodes.Count > 0 && nodes.All(node => node.How is NodeStallState.Departed);
+        bool AreAll(NodeStallState how) => found.Nodes.Count > 0 && found.Nodes.All(node => node.How == how);
 
         static CauseRow Waits(string name, string reason) => new(name, reason, CauseTrait.Residual);
 

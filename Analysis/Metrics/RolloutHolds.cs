@@ -28,7 +28,7 @@ internal sealed class RolloutHolds(
         from one in rollouts.Index()
         let state = one.Item
         where state.Restarted.Count > 0 && !state.IsRepairDue
-        let isOver = state.Next is [] ? state.Restarted.Any(NeverReturns) : HasEnded(one.Index)
+        let isOver = state.Next is [] ? state.NotBack.Any(NeverReturns) : HasEnded(one.Index)
         where isOver || (state.Next is not [] && WaitsFor(state, node => IsStuck(node) || fallsBehind(node)))
         let image = spec.Upgrade!.Images[spec.Upgrade.Rollouts[one.Index].Image]
         select new HeldRollout(image.Name, state.Restarted.Count, state.Planned, isOver);

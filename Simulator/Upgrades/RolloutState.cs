@@ -5,6 +5,9 @@ namespace FlowSim.Upgrades;
 /// <param name="Planned">The number of its steps.</param>
 internal sealed record RolloutState(IReadOnlyList<int> Restarted, int Planned)
 {
+    /// <summary>Those of its nodes that have its image, and have not started since its step.</summary>
+    public IReadOnlyList<int> NotBack { get; init; } = [];
+
     /// <summary>The index of the unfinished rollout that it must follow; null for none.</summary>
     public int? Follows { get; init; }
 

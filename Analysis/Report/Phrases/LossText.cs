@@ -6,6 +6,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Words for refused and lost transactions.</summary>
 internal static class LossText
 {
+    private const string Reference = "(assumption reference-block, by default the latest sealed block)";
+
     public static bool HasLoss(Measurement run) => run is { Health.Fates.Failed: > 0, ForkedSince: null };
 
     public static string Verb(long refused, long lost) => (refused, lost) switch
@@ -49,7 +51,7 @@ internal static class LossText
     private static string Why(LossReason reason) => reason switch
     {
         LossReason.NotAccepted => "no collection node accepted the call",
-        LossReason.OldReference => "the reference block was too old",
+        LossReason.OldReference => $"the reference block was too old {Reference}",
         LossReason.OverLimit => "a size or gas limit was exceeded",
         LossReason.ClientGaveUp => "clients gave up on an offline access node",
         LossReason.FullTransactionPool => "transaction pools were full (tx-limit)",
@@ -59,7 +61,7 @@ internal static class LossText
         LossReason.ConsensusNodesStopped => "consensus nodes went offline",
         LossReason.TransactionNotReceived => "the responsible cluster got no copy",
         LossReason.GuaranteeNotReceived => "no consensus node took the guarantee",
-        LossReason.Expired => "the reference block expired",
+        LossReason.Expired => $"the reference block expired {Reference}",
         _ => throw new ArgumentOutOfRangeException(nameof(reason)),
     };
 }

@@ -40,6 +40,16 @@ internal sealed class CaseText(RunSpec spec, Measurement run)
             : $"{one.Kind.Traits().OfOne} image {one.Image}{(bug is null ? Rules(one) : "")}"]);
     }
 
+    /// <summary>The occasion of a node's last start, if that was refused; otherwise null. It opened no case.</summary>
+    public string? RefusedStart(string node, RecordedTimeline log)
+    {
+        TimelineEvent last = log.Events.LastOrDefault(one =>
+            one.Kind is LandmarkKind.Started or LandmarkKind.RefusedToStart && spec.Nodes[one.Node].Name == node);
+        if (last.Kind is not LandmarkKind.RefusedToStart) return null;
+        DivergenceCase? refused = run.Divergence!.NextStarts.FirstOrDefault(one => one.Node == node);
+        return refused is null ? null : $"{refused.Kind.Traits().OfOne} image {refused.Image}";
+    }
+
     private string ImageAtDivergence(DivergenceCase one) => run.Divergence!.Cases.LastOrDefault(other =>
         other.Node == one.Node && other.BeganAt <= one.Divergence?.At, one).Image;
 

@@ -54,6 +54,7 @@ internal static class CauseText
         NodeStallState.OtherResult => "have a different result",
         NodeStallState.OwnResult => "have a result that no other node has",
         NodeStallState.Departed => "are no longer in the identity table",
+        NodeStallState.Leaving => "are no longer members, and lack a collection",
         NodeStallState.LoadingState => "are loading the execution state",
         NodeStallState.AwaitsCollection => "wait for a collection",
         NodeStallState.NoFreeWorker => "have no free chunk worker",

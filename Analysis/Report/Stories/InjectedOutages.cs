@@ -40,5 +40,5 @@ internal static class InjectedOutages
     private static bool EndsProcess(LandmarkKind kind) => kind is LandmarkKind.Ending or LandmarkKind.StoppedAtBoundary
         or LandmarkKind.OutsideVersionRange or LandmarkKind.UnsupportedVersion or LandmarkKind.ChunkCrashed
         or LandmarkKind.Diverged or LandmarkKind.ExecutionFork or LandmarkKind.RefusedToStart
-        or LandmarkKind.NotInSnapshot or LandmarkKind.NoLongerMember;
+        or LandmarkKind.NotInSnapshot or LandmarkKind.BeaconKeyMissing or LandmarkKind.NoLongerMember;
 }

@@ -193,6 +193,7 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RecordedTimeli
             $"stop with an image that is too {(entry.Value == 1 ? "new" : "old")}", entry.Block),
         LandmarkKind.NotInSnapshot =>
             new Step(ChapterKind.Trouble, "exit without an entry in the snapshot's identity table"),
+        LandmarkKind.BeaconKeyMissing => new Step(ChapterKind.Trouble, "exit without the epoch's beacon key"),
         LandmarkKind.UnsupportedVersion =>
             new Step(ChapterKind.Trouble, Invariant($"exit without support for version {entry.Value}")),
         LandmarkKind.ChunkCrashed => new Step(ChapterKind.Trouble, "crash on a bug", entry.Block),

@@ -277,7 +277,8 @@ internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, Rec
     });
 
     private IEnumerable<Chapter> Stuck() =>
-        from same in (run.Divergence?.Cases ?? []).Where(one => one.IsStuck).GroupBy(Occasion)
+        from same in (run.Divergence?.Cases ?? []).Where(one => one.IsStuck)
+            .GroupBy(one => new CaseText(spec, run).RefusedStart(one.Node, log) ?? Occasion(one))
         let nodes = same.Select(one => one.Node).Distinct().ToArray()
         let text = Sentence(words.Clause(nodes, $"get stuck {same.Key}"))
         select new Chapter(same.Min(one => one.Idle!.Value.From), ChapterKind.Trouble, text)

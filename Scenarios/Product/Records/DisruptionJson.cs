@@ -11,7 +11,8 @@ internal static class DisruptionJson
             one.Held.Nanoseconds, one.Obstacle.Cause.ToString(), one.Obstacle.Height, one.Obstacle.Index,
             one.Obstacle.Timeout.Nanoseconds, new JsonArray([.. one.Obstacle.Nodes.Select(node =>
                 new JsonArray(node.Name, node.How.ToString(), node.Image))]),
-            one.WasDiagnosed, one.SeenAt.Nanoseconds, one.Obstacle.Faults.ToString(), Of(one.OfExecution)))]);
+            one.WasDiagnosed, one.SeenAt.Nanoseconds, one.Obstacle.Faults.ToString(), Of(one.OfExecution),
+            one.Obstacle.IsExecuted))]);
 
     public static IReadOnlyList<Disruption>? Read(JsonElement? rows) =>
         rows is { } known ? [.. known.EnumerateArray().Select(One)] : null;
@@ -28,6 +29,7 @@ internal static class DisruptionJson
             Index = row[7].GetInt32(),
             Timeout = new SimDuration(row[8].GetInt64()),
             Faults = isWhole ? Enum.Parse<FaultKinds>(row[12].GetString()!) : FaultKinds.None,
+            IsExecuted = row.GetArrayLength() > 14 && row[14].GetBoolean(),
         };
         return new Disruption(Enum.Parse<StalledStage>(row[0].GetString()!),
             new Outage(new SimTime(row[1].GetInt64()), until), row[3].GetUInt64(), obstacle,

@@ -1,0 +1,52 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Causes;
+
+/// <summary>Records which nodes have dropped messages of any kind, as they could not read their format.</summary>
+internal sealed class UnreadableMessages(RunSpec spec, NodeConditions nodes)
+{
+    /// <summary>When a process first dropped a message of another, for as long as both run.</summary>
+    private readonly SortedDictionary<(int Receiver, int Sender), SimTime> firstDrops = [];
+
+    /// <summary>The joiners that have a snapshot. The others wait for an access node, whatever their stage.</summary>
+    private readonly HashSet<int> bootstrapped = [];
+
+    public void On(int node, Notice notice, SimTime at)
+    {
+        if (notice is Notice.Unreadable dropped) firstDrops.TryAdd((node, dropped.From.Index), at);
+        if (notice is Notice.Bootstrapped) bootstrapped.Add(node);
+        if (notice is not (Notice.Started or Notice.Stopped)) return;
+        foreach (var link in firstDrops.Keys.Where(link => link.Receiver == node || link.Sender == node).ToArray())
+            firstDrops.Remove(link);
+    }
+
+    /// <summary>Attributes a wait to a message format if the waiting nodes and the roles that they need drop each
+    /// other's messages. Otherwise returns the wait, with the faults between them.</summary>
+    public Blocker Explain(Blocker wait, SimTime at, int[] waiting, params Role[] peers)
+    {
+        FaultKinds faults = ActiveFaults.Around(spec, at, waiting, peers);
+        Blocker otherwise = wait.Cause.Has(CauseTrait.Residual) ? wait with { Faults = faults } : wait;
+        if (firstDrops.Count == 0) return otherwise;
+
+        HashSet<int> waiters = [.. waiting];
+        var drops = firstDrops.Where(drop =>
+            Needs(drop.Key.Receiver, drop.Key.Sender) || Needs(drop.Key.Sender, drop.Key.Receiver)).ToArray();
+        if (drops is []) return otherwise;
+        // A fault that began after the first drop shows that the stage worked in spite of the format.
+        FaultKinds earlier = ActiveFaults.Around(spec, drops.Min(drop => drop.Value), waiting, peers);
+        if ((faults & ~earlier) is not FaultKinds.None) return otherwise;
+
+        // Any other node of a role that drops these messages could have ended the wait too.
+        HashSet<(Role, int)> blocked = [.. drops.Select(drop => (RoleOf(drop.Key.Receiver), drop.Key.Sender))];
+        InvolvedNode[] receivers = [.. firstDrops.Keys
+            .Where(link => blocked.Contains((RoleOf(link.Receiver), link.Sender)))
+            .Select(link => nodes.Named(link.Receiver, NodeStallState.CannotDecode)).Distinct()];
+        return wait with { Cause = StallCause.MessageFormat, Nodes = receivers };
+
+        bool Needs(int node, int peer) => waiters.Contains(node)
+            && (peers.Contains(RoleOf(peer)) || (spec.Nodes[node].FirstEpoch > 0 && !bootstrapped.Contains(node)));
+    }
+
+    private Role RoleOf(int node) => spec.Nodes[node].Role;
+}
