@@ -4,33 +4,34 @@ using FlowSim.Analysis.Metrics;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>A symptom that decisions weigh, and that result.json lists under <c>harms</c>.</summary>
-/// <param name="Code">The code of its finding.</param>
-/// <param name="Verb">What a set does that has it.</param>
 /// <param name="Noun">Its name in table cells and lists.</param>
 /// <param name="Metrics">The metrics with which <c>expect</c> can forbid it. An unrepaired halt needs none.</param>
 /// <param name="IsIn">Whether a run has it, at any time.</param>
-internal sealed record Harm(
-    string Code, string Verb, string Noun, MetricDefinition[] Metrics, Func<Measurement, bool> IsIn)
+internal sealed record Harm(SymptomKind Kind, string Noun, MetricDefinition[] Metrics, Func<Measurement, bool> IsIn)
 {
     /// <summary>A stall of finalization or sealing that needs a repair, or lasts to the end of the run.</summary>
     /// <remarks>The metric <c>halted</c> also counts a planned pause that outlasts the observation window.</remarks>
-    public static readonly Harm Halt = new("halt", "halts", "halts",
+    public static readonly Harm Halt = new(SymptomKind.Halt, "halts",
         [RecoveryMetrics.Outages, ScriptedRecoveries.Count], RunStalls.HasHalt);
 
-    public static readonly Harm IncorrectSeal = new("incorrect-seal", "seals an incorrect result", "incorrect seals",
+    public static readonly Harm IncorrectSeal = new(SymptomKind.IncorrectSeal, "incorrect seals",
         [WindowMetrics.IncorrectSeal, IncorrectSeals.Count], run => RecordedHealth.Of(run).HasIncorrectSeal);
 
-    public static readonly Harm CalledOff = new(RecoveryMetrics.CalledOff.Name, "calls the upgrade off",
+    public static readonly Harm CalledOff = new(SymptomKind.CalledOff,
         "called-off upgrades", [RecoveryMetrics.CalledOff], run => Has(run, RecoveryMetrics.CalledOff));
 
-    public static readonly Harm CollectionOutage = new(CollectionWatch.Longest.Name, "has a collection outage",
+    public static readonly Harm CollectionOutage = new(SymptomKind.CollectionStall,
         "collection outages", [CollectionWatch.Longest], run => RunStalls.CollectionOutages(run).Any());
 
-    public static readonly Harm OffSchedule = new(ScheduleDrift.OffSchedule.Name, "is off schedule", "off schedule",
+    public static readonly Harm OffSchedule = new(SymptomKind.OffSchedule, "off schedule",
         [ScheduleDrift.OffSchedule], run => RecordedHealth.Of(run).Drift is not null);
 
     /// <summary>Every harm, the gravest first.</summary>
     public static readonly IReadOnlyList<Harm> All = [IncorrectSeal, Halt, CollectionOutage, CalledOff, OffSchedule];
+
+    public string Code => Kind.Row().Code;
+
+    public string Verb => Kind.Row().Verb;
 
     /// <summary>The harms that some runs have, the gravest first.</summary>
     public static IEnumerable<Harm> Of(params IEnumerable<Measurement> runs) => All.Where(harm => harm.In(runs).Any());

@@ -3,43 +3,6 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>The ways in which a network fails to work, the gravest first. result.json has their names.</summary>
-internal enum SymptomKind : byte
-{
-    /// <summary>Two blocks of one height were finalized.</summary>
-    Fork,
-
-    IncorrectSeal,
-
-    /// <summary>A stall of finalization or sealing that needs a repair, or lasts to the end of the run.</summary>
-    Halt,
-
-    FinalizationStall,
-    ExecutionStall,
-    SealingStall,
-    CollectionStall,
-    EpochFallback,
-    UnverifiedSeals,
-    UnsealedTransactions,
-
-    /// <summary>A stage works at its limit, and its backlog still grows.</summary>
-    Overload,
-
-    /// <summary>A node exits on the same error again after its restart.</summary>
-    CrashLoop,
-
-    /// <summary>Operators gave the upgrade up.</summary>
-    CalledOff,
-
-    /// <summary>Nodes stopped working for good.</summary>
-    StuckNodes,
-
-    /// <summary>Online nodes end far behind the chain, and do not close the gap.</summary>
-    NodesBehind,
-
-    OffSchedule,
-}
-
 /// <summary>A sign that the network did not work in a run, whatever the cause.</summary>
 /// <param name="Size">
 /// Real seconds for a stall, a halt or epoch fallback mode; blocks for seals and for the largest lag; the share of

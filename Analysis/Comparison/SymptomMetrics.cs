@@ -25,21 +25,6 @@ internal static class SymptomMetrics
         RateMetrics.FallbackRun, ScheduleDrift.OffSchedule, ScheduleDrift.Drift,
     ];
 
-    /// <summary>The metrics that give a symptom's size, and count only in a run that has it.</summary>
-    internal static readonly (SymptomKind Kind, string[] Metrics)[] Sizes =
-    [
-        (SymptomKind.IncorrectSeal, ["unnoticed-wrong-seals"]),
-        (SymptomKind.FinalizationStall, ["finalization-stall", "longest-finality-gap", "finality-lost"]),
-        (SymptomKind.ExecutionStall, ["execution-pause", "execution-paused", "execution-lost", "execution-stalls"]),
-        (SymptomKind.SealingStall, ["sealing-lost", "sealing-lag-max", "expected-downtime", "outage-time"]),
-        (SymptomKind.EpochFallback, ["epoch-extensions", "next-epoch-missed", "sealing-halts-to-fallback"]),
-        (SymptomKind.UnsealedTransactions, ["tx-unfinished", "tx-refused", "tx-expired", "tx-dropped", "tx-lost"]),
-        (SymptomKind.Overload, ["collection-load", "execution-load", "sealing-load"]),
-        (SymptomKind.CrashLoop, ["chunk-crashes", "refused-starts"]),
-        (SymptomKind.StuckNodes, ["executors-not-back", "followers-stopped", "replicas-left-behind"]),
-        (SymptomKind.NodesBehind, ["executors-not-back"]),
-    ];
-
     /// <summary>Whether a run that does not meet a limit fails it for a symptom, and not merely for being slow.
     /// </summary>
     public static bool IsFailedBySymptom(this Limit limit, Measurement run)
@@ -48,8 +33,8 @@ internal static class SymptomMetrics
         if (!limit.IsCap()) return false;
         string name = limit.Metric.Name;
         if (OfWindow.ContainsKey(name) || Counts.Contains(limit.Metric)) return true;
-        return Sizes.Any(size => size.Metrics.Contains(name)
-            && Symptoms.InSet(run).Any(one => one.Kind == size.Kind || one.Kind is SymptomKind.Halt));
+        return SymptomKinds.All.Any(row => row.Sizes.Contains(name)
+            && Symptoms.InSet(run).Any(one => one.Kind == row.Kind || one.Kind is SymptomKind.Halt));
     }
 
     /// <summary>Whether a limit caps a window metric that counts a symptom, and so also counts that after the window.

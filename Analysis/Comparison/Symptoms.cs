@@ -44,26 +44,6 @@ internal static class Symptoms
     public static double? PlannedPause(Measurement run) =>
         RunStalls.Of(run).Where(one => one.IsPlannedPause).Max(one => (double?)one.Length.Seconds.Value);
 
-    /// <summary>The code of the finding that reports a kind of symptom.</summary>
-    public static string CodeOf(SymptomKind kind) => kind switch
-    {
-        SymptomKind.Fork => "fork",
-        SymptomKind.IncorrectSeal => Harm.IncorrectSeal.Code,
-        SymptomKind.Halt => Harm.Halt.Code,
-        SymptomKind.FinalizationStall or SymptomKind.ExecutionStall or SymptomKind.SealingStall => "outage",
-        SymptomKind.CollectionStall => Harm.CollectionOutage.Code,
-        SymptomKind.EpochFallback => "epoch-fallback",
-        SymptomKind.UnverifiedSeals => "unapproved-seals",
-        SymptomKind.UnsealedTransactions => "unsealed-transactions",
-        SymptomKind.Overload => "overload",
-        SymptomKind.CrashLoop => "crash-loop",
-        SymptomKind.CalledOff => Harm.CalledOff.Code,
-        SymptomKind.StuckNodes => "stuck-nodes",
-        SymptomKind.NodesBehind => "nodes-behind",
-        SymptomKind.OffSchedule => Harm.OffSchedule.Code,
-        _ => throw new ArgumentOutOfRangeException(nameof(kind)),
-    };
-
     /// <summary>Gives a run its clock, and the metric <c>symptoms</c> if its health is stored.</summary>
     /// <param name="clock">Null if the run was not compressed.</param>
     public static Measurement Counted(Measurement run, RealClock? clock)
@@ -83,7 +63,7 @@ internal static class Symptoms
     {
         RunSymptom[] all = BesideDivergence(run);
         return (
-            all.Where(one => !one.IsConsequence).Sum(one => 1 << (SymptomKind.OffSchedule - one.Kind)),
+            all.Where(one => !one.IsConsequence).Sum(one => 1 << (SymptomKinds.All.Count - 1 - (int)one.Kind)),
             all.FirstOrDefault(one => one.Kind is SymptomKind.Halt)?.Size?.Value ?? 0,
             run.Divergence?.Cases.Count(one => one.Divergence is not null || one.IsStuck) ?? 0,
             all is [var gravest, ..] ? Math.Abs(gravest.Size?.Value ?? 0) : 0,
@@ -97,20 +77,8 @@ internal static class Symptoms
 
     /// <summary>The gravest thing that a run does, such as "halts"; null without symptoms and diverged nodes.
     /// </summary>
-    public static string? Label(Measurement run) => BesideDivergence(run).Min(one => (SymptomKind?)one.Kind) switch
-    {
-        null => run.Divergence?.DivergedNodes > 0 ? "has diverged nodes" : null,
-        SymptomKind.Fork => "forks",
-        SymptomKind.FinalizationStall or SymptomKind.ExecutionStall or SymptomKind.SealingStall => "stalls",
-        SymptomKind.EpochFallback => "enters epoch fallback mode",
-        SymptomKind.UnverifiedSeals => "seals without verification",
-        SymptomKind.UnsealedTransactions => "seals transactions late or never",
-        SymptomKind.Overload => "is overloaded",
-        SymptomKind.CrashLoop => "has a crash loop",
-        SymptomKind.StuckNodes => "has stuck nodes",
-        SymptomKind.NodesBehind => "leaves nodes behind",
-        { } kind => Harm.All.Single(harm => harm.Code == CodeOf(kind)).Verb,
-    };
+    public static string? Label(Measurement run) => BesideDivergence(run).MinBy(one => one.Kind)?.Kind.Row().Verb
+        ?? (run.Divergence?.DivergedNodes > 0 ? "has diverged nodes" : null);
 
     private static RunSymptom[] BesideDivergence(Measurement run) => [.. Of(run).Where(one => !one.FollowsDivergence)];
 

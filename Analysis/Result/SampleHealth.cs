@@ -81,7 +81,7 @@ internal sealed record SymptomResult(SymptomKind Kind, string Code, int Runs, do
     {
         RunSymptom worst = symptom.Worst;
         Enum? cause = worst.Kind is SymptomKind.CrashLoop ? CrashLoops.MainCause(worst.Run) : worst.Cause?.Cause;
-        return new SymptomResult(symptom.Kind, Symptoms.CodeOf(symptom.Kind), symptom.Each.Count, worst.Size?.Value,
+        return new SymptomResult(symptom.Kind, symptom.Kind.Row().Code, symptom.Each.Count, worst.Size?.Value,
             worst.Size?.Bound ?? Bound.None, StallResult.NameOf(cause),
             worst.Nodes, symptom.IsConsequence, symptom.Each.Any(one => one.IsUnderstated), worst.Run.Key);
     }

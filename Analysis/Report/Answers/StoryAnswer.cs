@@ -33,7 +33,7 @@ internal static class StoryAnswer
     private static bool IsRetold(ScenarioResult result, AnswerClaim claim)
     {
         if (claim.Place > ClaimPlace.Answer) return false;
-        if (claim.Code is { } code) return code is "divergence" || SymptomClaims.RankOf(code) is not null;
+        if (claim.Code is { } code) return code is "divergence" || SymptomKinds.All.Any(row => row.Code == code);
         return claim.Topic is Topic.Divergence or Topic.Reason or Topic.Liveness or Topic.Losses
             || (claim.Topic is Topic.Study && result.Subject.IsOfUpgrade());
     }

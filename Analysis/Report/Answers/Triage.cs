@@ -61,7 +61,7 @@ internal sealed record Triage(IReadOnlyList<Concern> Findings)
         };
     }
 
-    private static Concern ConcernOf(Diagnostic one) => one.Fails ? Concern.Failure : one.Concern;
+    private static Concern ConcernOf(Diagnostic one) => one.Fails ? Concern.Failure : one.Rule.Concern;
 
     /// <summary>Conditions provoke symptoms. So do upgrades that halt or diverge, unless that fails a check.</summary>
     private static bool IsStray(ScopedSymptom one) => one.Scope.Condition is null

@@ -129,8 +129,6 @@ internal static class AllRunsCsv
         new($"{ExposureMetrics.Risk.Cases}-censored", "Those that still might have.", row => Exposed(row)?.Censored),
     ];
 
-    private static readonly SymptomKind[] SymptomsAfter060 = [SymptomKind.CrashLoop, SymptomKind.Overload];
-
     private const string Assumed = "assumed";
 
     public static void Write(TextWriter text, IReadOnlyList<RunRow> rows)
@@ -138,6 +136,7 @@ internal static class AllRunsCsv
         bool hasVariants = rows.Any(row => row.Key.Origin.Alternatives.Any());
         Column<RunRow>[] first = [.. First.Where(IsUsed).Where(column => hasVariants || column.Name is not "variant")];
         HashSet<string> swept = [.. rows.SelectMany(row => row.Factors).Select(level => level.Factor)];
+        ILookup<string, SymptomKind> symptoms = SymptomKinds.All.ToLookup(row => row.Release, row => row.Kind);
         HashSet<string> measured = MeasuredNames(rows), newer = MetricsAfter070(rows);
         bool isRecoveryNew = JudgedStudy.HasOnlyNewRecovery(rows.Select(row => row.Run).OfType<Measurement>());
         // Before 0.12.0, only runs with an upgrade had the script metrics.
@@ -149,7 +148,7 @@ internal static class AllRunsCsv
         Column<RunRow>[] rest =
         [
             .. OfRun.Where(IsUsed).Concat(Counts(rows, swept))
-                .Concat(SymptomsOf(rows, Enum.GetValues<SymptomKind>().Except(SymptomsAfter060)))
+                .Concat(SymptomsOf(rows, symptoms["0.6.0"]))
                 .Concat(isNewer[false]).Concat(Last).DistinctBy(column => column.Name),
         ];
         Column<RunRow>[] released =
@@ -159,10 +158,11 @@ internal static class AllRunsCsv
         ];
         Column<RunRow>[] added =
         [
-            .. OfExposure.Where(IsUsed), .. SymptomsOf(rows, SymptomsAfter060), .. isNewer[true],
+            .. OfExposure.Where(IsUsed), .. SymptomsOf(rows, symptoms["0.7.0"].Reverse()), .. isNewer[true],
             .. VariedCounts(rows).ExceptBy(released.Select(one => one.Name), one => one.Name),
             .. isNewest[true], .. PeriodColumns.Of(rows), .. OfLosses.Where(IsUsed),
             .. Metrics(measured, newest),
+            .. SymptomsOf(rows, symptoms.Where(one => one.Key is not ("0.6.0" or "0.7.0")).SelectMany(one => one)),
         ];
         CsvFormat.Write(text, [.. released, .. added], released.Length, released.Length, rows);
 
@@ -230,7 +230,7 @@ internal static class AllRunsCsv
             found[row] = [.. Symptoms.InSet(row.Run!).Select(one => one.Kind)];
         return from kind in kinds
                where found.Any(one => one.Value.Contains(kind) || one.Key.Spec is not { } spec
-                   || NeedOf(kind)?.IsMet(spec) != false)
+                   || kind.Row().Needs?.IsMet(spec) != false)
                select new Column<RunRow>($"symptom-{NameOf(kind)}", "", row => Flag(Has(row, kind)));
 
         bool? Has(RunRow row, SymptomKind kind) =>
@@ -238,17 +238,6 @@ internal static class AllRunsCsv
                 ? found[row].Contains(kind)
                 : null;
     }
-
-    private static Requirement? NeedOf(SymptomKind kind) => kind switch
-    {
-        SymptomKind.IncorrectSeal or SymptomKind.ExecutionStall or SymptomKind.SealingStall
-            or SymptomKind.CollectionStall or SymptomKind.UnverifiedSeals
-            or SymptomKind.Overload => Requirement.Pipeline,
-        SymptomKind.UnsealedTransactions => Requirement.Transactions,
-        SymptomKind.EpochFallback => Requirement.Protocol,
-        SymptomKind.CrashLoop or SymptomKind.CalledOff or SymptomKind.StuckNodes => Requirement.Upgrade,
-        _ => null,
-    };
 
     private static HashSet<string> MeasuredNames(IReadOnlyList<RunRow> rows)
     {

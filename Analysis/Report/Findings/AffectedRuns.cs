@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.Strings;
 
@@ -9,21 +8,21 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Finds the runs behind a finding, counts their causes, and chooses those to explain.</summary>
 internal static class AffectedRuns
 {
-    private const string Fallback = "epoch-fallback", Diverged = "divergence", Unknown = "not identified";
+    private const string Unknown = "not identified";
 
     /// <summary>Completes an occurrence with its runs. A finding that is not about single runs has none.</summary>
-    public static Occurrence Added(string code, Occurrence one, ScenarioResult result) =>
-        (one.IsIn ?? TestOf(code, one.Evidence)) is not { } isIn ? one : one with
+    public static Occurrence Added(FindingRule rule, Occurrence one, ScenarioResult result) =>
+        (one.IsIn ?? rule.IsIn) is not { } isIn ? one : one with
         {
             Runs = [.. result.Samples.Where(sample => sample.Scope == result.AsSampled(one.Scope)
                 || sample.Scope with { Set = null } == one.Scope).SelectMany(sample => sample.Runs).Where(isIn)],
         };
 
     /// <summary>An occurrence's causes, the most frequent first; null if it has none, or none were stored.</summary>
-    public static FindingCause[]? Causes(string code, Occurrence one)
+    public static FindingCause[]? Causes(FindingRule rule, Occurrence one)
     {
-        IEnumerable<FindingCause> each = code is Diverged ? one.Runs.SelectMany(Divergences)
-            : Obstacles(code, one).Select(found => new FindingCause(NameOf(found.Obstacle.Cause), 1, found.Run,
+        IEnumerable<FindingCause> each = rule.OwnCauses is { } own ? one.Runs.SelectMany(own)
+            : Obstacles(rule, one).Select(found => new FindingCause(NameOf(found.Obstacle.Cause), 1, found.Run,
                 found.Obstacle.Height > 0 ? found.Obstacle.Height : null,
                 [.. found.Obstacle.Nodes.Select(node => new CauseNode(node.Name, StateName(node.How), node.Image))]));
         return each.GroupBy(found => found.Cause)
@@ -37,12 +36,12 @@ internal static class AffectedRuns
 
     /// <summary>A sentence on the causes of stalls, after a space; empty for other findings. It counts runs only
     /// within one set and condition.</summary>
-    public static string CauseSentence(string code, IReadOnlyList<Occurrence> all)
+    public static string CauseSentence(FindingRule rule, IReadOnlyList<Occurrence> all)
     {
-        (string Name, RunKey[] Runs)[] causes = ByCause(code, all);
+        (string Name, RunKey[] Runs)[] causes = ByCause(rule, all);
         if (causes is [])
         {
-            bool isOld = Is(code, Harm.Halt) && all.Any(one => one.Runs.Any(run => run.Digest is not null));
+            bool isOld = rule.Rank is OutcomeRank.Halt && all.Any(one => one.Runs.Any(run => run.Digest is not null));
             return isOld ? " The build that simulated these runs stored no causes." : "";
         }
 
@@ -53,9 +52,9 @@ internal static class AffectedRuns
     }
 
     /// <summary>The runs that have each cause, the most frequent first.</summary>
-    public static (string Name, RunKey[] Runs)[] ByCause(string code, IEnumerable<Occurrence> all) =>
+    public static (string Name, RunKey[] Runs)[] ByCause(FindingRule rule, IEnumerable<Occurrence> all) =>
     [
-        .. all.SelectMany(one => Obstacles(code, one))
+        .. all.SelectMany(one => Obstacles(rule, one))
             .GroupBy(found => found.Obstacle.Cause is StallCause.NotIdentified ? Unknown : found.Obstacle.Row().Name,
                 found => found.Run)
             .Select(same => (Name: same.Key, Runs: same.Distinct().ToArray()))
@@ -99,40 +98,10 @@ internal static class AffectedRuns
         }
     }
 
-    private static bool Is(string code, Harm harm) => code == harm.Code;
-
-    /// <summary>Whether a run has a finding whose detector does not say so itself.</summary>
-    private static Func<Measurement, bool>? TestOf(string code, FindingEvidence evidence) => code switch
+    private static IEnumerable<(RunKey Run, Blocker Obstacle)> Obstacles(FindingRule rule, Occurrence one)
     {
-        "fork" => run => run.ForkedSince is not null,
-        Fallback => run => run is { ForkedSince: null, Divergence.FallbackAt: not null },
-        "not-activated" => WindowValues.IsNotActivated,
-        "overload" when evidence.Metric is { } load => run => run[load] > 1,
-        "limit" when evidence is { Runs: > 0, Metric: { } metric, Value: { } worst } => run => run[metric] == worst,
-        "spork" => run => run[RecoveryMetrics.Sporks.Name] > 0,
-        "unplanned-change" => run => run.Divergence?.Heights?.UnplannedChange is not null,
-        "wrong-rules" => run => run.Divergence?.Cases.Any(one => one.Exposure is not null) is true,
-        "message-too-large" => run => run.Oversized is not null,
-        "split-mesh" => run => run.SplitMesh is not null,
-        _ => Harm.All.FirstOrDefault(harm => Is(code, harm))?.IsIn,
-    };
-
-    private static IEnumerable<(RunKey Run, Blocker Obstacle)> Obstacles(string code, Occurrence one)
-    {
-        Func<Measurement, Blocker?>? causeIn = one.CauseIn;
-        if (Is(code, Harm.Halt)) causeIn ??= run => RunStalls.HaltOf(run)?.Cause;
-        if (code is Fallback)
-            causeIn = run => Symptoms.Of(run).FirstOrDefault(found => found.Kind is SymptomKind.EpochFallback)?.Cause;
-        return
-            from run in causeIn is null ? [] : one.Runs
-            where run.Disruptions is not null
-            select (run.Key, causeIn!(run) ?? new Blocker(StallCause.NotIdentified, 0, []));
+        if ((one.CauseIn ?? rule.CauseIn) is not { } causeIn) return [];
+        return one.Runs.Where(run => run.Disruptions is not null)
+            .Select(run => (run.Key, causeIn(run) ?? new Blocker(StallCause.NotIdentified, 0, [])));
     }
-
-    private static IEnumerable<FindingCause> Divergences(Measurement run) =>
-        from one in run.Divergence?.Cases ?? []
-        where one.Divergence is not null
-        group one by one.Kind into same
-        select new FindingCause(NameOf(same.Key), 1, run.Key, same.Min(one => one.Divergence!.Height),
-            [.. same.Select(one => new CauseNode(one.Node, NameOf(NodeStallState.Diverged), one.Image)).Distinct()]);
 }

@@ -19,7 +19,7 @@ internal sealed class CountsInResults(ScenarioResult result, KeyTable? results)
     {
         // Further rows give causes or kinds.
         if (rows is not [{ Finding.IsLate: false } only]) return false;
-        if (Tally.OfFinding(only.Finding.Code) is not { } tally) return false;
+        if (only.Finding.Rule.Tally is not { } tally) return false;
         return only.Counts.All(one => IsPrinted(tally, one.Key, one.Value));
     }
 

@@ -12,7 +12,7 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
 
     public ResultStatus Status { get; init; }
 
-    /// <summary>Selects the affected runs of the scope; null if the finding's code alone does.</summary>
+    /// <summary>Selects the affected runs of the scope; null if the finding's rule does.</summary>
     public Func<Measurement, bool>? IsIn { get; init; }
 
     /// <summary>What held up an affected run; null if the finding has no such causes.</summary>
@@ -91,7 +91,8 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, Prose C
 {
     public string Text => Content.Text;
 
-    public Concern Concern { get; private init; }
+    /// <summary>Its kind. Free text has one that says nothing.</summary>
+    public FindingRule Rule { get; private init; } = new(Code, null, Severity, _ => [], text => text.Each(), "");
 
     public IReadOnlyList<Occurrence> Occurrences { get; init; } = [];
 
@@ -120,9 +121,9 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, Prose C
 
     public static Diagnostic Of(FindingRule rule, Occurrence[] found, ScenarioResult result, bool isShort) =>
         new(rule.Code, IsNote(found) ? FindingSeverity.Note : rule.Severity,
-            rule.Say(new FindingText(result, found, isShort)) + AffectedRuns.CauseSentence(rule.Code, found))
+            rule.Say(new FindingText(result, found, isShort)) + AffectedRuns.CauseSentence(rule, found))
         {
-            Concern = rule.Concern,
+            Rule = rule,
             Occurrences = found,
         };
 
@@ -136,8 +137,6 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, Prose C
     private static bool IsNote(Occurrence[] found) =>
         found.Any(one => one.IsInAnswer) || found.All(one => one.FollowsDivergence);
 
-    public FindingRule Rule => FindingCatalogue.All.First(rule => rule.Code == Code);
-
     /// <summary>Converts this diagnostic to machine-readable findings, one per occurrence.</summary>
     /// <param name="result">The result, with the labels of its arms.</param>
     /// <param name="setOf">Maps a label to its set.</param>
@@ -148,6 +147,6 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, Prose C
             Status = one.Status,
             Message = Rule.Say(new FindingText(result, [one], isShort: false)).Text,
             Example = one.Keys is [var first, ..] ? first : null,
-            Causes = AffectedRuns.Causes(Code, one),
+            Causes = AffectedRuns.Causes(Rule, one),
         };
 }

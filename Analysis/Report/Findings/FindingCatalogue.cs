@@ -1,35 +1,9 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Result.FindingSeverity;
 
 namespace FlowSim.Analysis.Report;
-
-/// <summary>A kind of finding.</summary>
-public sealed record FindingRule
-{
-    internal FindingRule(string code, string? label, FindingSeverity severity,
-        Func<ScenarioResult, IEnumerable<Occurrence>> detect, Func<FindingText, Prose> say, string meaning) =>
-        (Code, Label, Severity, Detect, Say, Meaning) = (code, label, severity, detect, say, meaning);
-
-    /// <summary>The finding's stable identifier.</summary>
-    public string Code { get; }
-
-    public FindingSeverity Severity { get; }
-
-    /// <summary>The Markdown description for <c>docs/reference</c>.</summary>
-    public string Meaning { get; }
-
-    /// <summary>What happened in a run, as a short clause; null if the finding is about the study.</summary>
-    internal string? Label { get; }
-
-    internal Func<ScenarioResult, IEnumerable<Occurrence>> Detect { get; }
-
-    /// <summary>Builds one sentence for all occurrences.</summary>
-    internal Func<FindingText, Prose> Say { get; }
-
-    /// <summary>The finding's category, which ranks its scenario in the file's overview.</summary>
-    internal Concern Concern { get; init; } = Concern.Other;
-}
 
 /// <summary>Every kind of finding, most severe first. A new kind needs a row here and a detector.</summary>
 public static class FindingCatalogue
@@ -48,42 +22,66 @@ public static class FindingCatalogue
         new("violation", "Too many nodes were faulty", Error, ProblemFindings.Of(ProblemKind.ProtocolViolation),
             text => text.InRuns("More nodes were faulty than the protocol tolerates"),
             "An [invariant](checks.md) was violated because too many nodes were Byzantine or lost their disks. The "
-            + "run has no metrics."),
+            + "run has no metrics.") { Rank = OutcomeRank.Unsafe, Mention = Mention.IfGravest },
         new("fork", "The finalized chain forked", Error, ProblemFindings.Forks,
             text => text.InRuns("Two blocks of one height were finalized", "do not use the metrics of those runs"),
             "Two blocks were finalized at one height, because more nodes were Byzantine or lost their disks than the "
-            + "protocol tolerates. No divergence rate counts such a run.") { Concern = Concern.Failure },
+            + "protocol tolerates. No divergence rate counts such a run.")
+        { Concern = Concern.Failure, Rank = OutcomeRank.Unsafe, IsIn = run => run.ForkedSince is not null },
         new(Harm.Halt.Code, "Finalization or sealing halted", Critical, HaltFindings.Halts, HaltFindings.SayHalts,
             "Finalization or sealing was [halted](../read-results.md#symptoms) when the run ended, or when "
             + "the divergence window closed. `cause` is `finalization`, `finalization-may-resume`, `execution-fork`, "
             + "`seal-pool-overflow`, `sealing` or `resumed`; or `recovered` if operators repaired it, with the mean "
-            + "outage in seconds as `value`.") { Concern = Concern.Halt },
+            + "outage in seconds as `value`.")
+        {
+            Concern = Concern.Halt, Rank = OutcomeRank.Halt, Mention = Mention.Always, Tally = Tally.Halts,
+            Clause = HaltFindings.Halted, KindOf = HaltFindings.Ending, HasDetail = true,
+            IsIn = Harm.Halt.IsIn, CauseIn = run => RunStalls.HaltOf(run)?.Cause, Remarks = HaltFindings.Remarks,
+        },
         new(Harm.IncorrectSeal.Code, "An incorrect result was sealed", Critical,
             SymptomFindings.Of(SymptomKind.IncorrectSeal, UpgradeFindings.IncorrectSeals),
             text => text.InRuns("An incorrect execution result was sealed"),
             "An incorrect execution result was sealed, in the divergence window or after it.")
-        { Concern = Concern.Divergence },
+        {
+            Concern = Concern.Divergence, Rank = OutcomeRank.Unsafe, Mention = Mention.Always,
+            Tally = Tally.IncorrectSeals, IsIn = Harm.IncorrectSeal.IsIn,
+        },
         new(RunFindings.Outage, "The chain stalled", Critical, HaltFindings.Outages, HaltFindings.SayOutages,
             "`finalization`, `execution` or `sealing` (the `cause`) stalled for a minute or more beyond a planned "
             + "pause. `value` is the longest stall in [real seconds](../time-compression.md). With "
-            + "`-to-the-end`, the run ended first, but does not count as halted.") { Concern = Concern.Halt },
+            + "`-to-the-end`, the run ended first, but does not count as halted.")
+        {
+            Concern = Concern.Halt, Rank = OutcomeRank.Stall, Clause = HaltFindings.Stalled,
+            KindOf = one => one.Evidence.Cause,
+        },
         new(Harm.CollectionOutage.Code, "Collection stalled", Critical, HarmFindings.CollectionOutages,
             text => text.InRuns("Collection stalled while transactions waited"),
             "Transactions waited, but for a minute or more no collection of theirs reached a block. `value` is the "
             + "longest outage in real seconds, and `cause` is `resumed` or `to-the-end`.")
-        { Concern = Concern.Halt },
+        {
+            Concern = Concern.Halt, Rank = OutcomeRank.Stall, Clause = HarmFindings.CollectionStalled,
+            KindOf = one => one.Evidence.Cause,
+        },
         new("crash-loop", "Nodes crashed repeatedly", Critical,
             SymptomFindings.Of(SymptomKind.CrashLoop), SymptomFindings.SayCrashLoops,
             "A node [exited on the same error](../read-results.md#symptoms) again after its restart. In the worst run, "
             + "`value` is the number of crashes, and `cause` is `bug`, `no-beacon-key`, `not-in-snapshot`, "
-            + "`diverged-state` or `other-error`. It is a note if all crashes follow a divergence."),
+            + "`diverged-state` or `other-error`. It is a note if all crashes follow a divergence.")
+        {
+            Rank = OutcomeRank.LostNodes,
+            Qualifier = some => CrashText.OnlyReason(some.SelectMany(one => one.Runs)),
+        },
         new(Harm.OffSchedule.Code, "The epoch ran off schedule", Critical, HarmFindings.OffSchedule,
             text => text.InRuns("The target view time was not held"),
             "Cruise control is saturated and still [loses ground](../read-results.md#symptoms), "
             + "so epochs end `early` or "
             + "`late` (the `cause`). If most runs drift, `value` is the drift of all runs, pooled. Without a `metric`, "
             + "wrong clocks left runs off schedule by over 10% of their length (`value`), or runs that are too short "
-            + "for a drift lost that much outside temporary disturbances."),
+            + "for a drift lost that much outside temporary disturbances.")
+        {
+            Rank = OutcomeRank.Degraded, Clause = HarmFindings.RanOffSchedule,
+            KindOf = one => one.Evidence.Cause + one.Evidence.Metric,
+        },
         new(OverrideText.Code, null, Critical, OverrideText.Findings, OverrideText.Say,
             "A set has its own value for a key (the `cause`) of a condition or assumption, which therefore "
             + "[supports no verdict](../compare-parameters.md#precedence) on that set."),
@@ -118,14 +116,15 @@ public static class FindingCatalogue
         new("missed-expectation", "An expectation was not met", Warning,
             ProblemFindings.MissedExpectations, text => text.Each(),
             "A `metric` was outside the scenario's [`expect` bounds](../statistics.md#bounds), or could not be "
-            + "judged. `value` is its worst value, or with `than` its paired change."),
+            + "judged. `value` is its worst value, or with `than` its paired change.") { Mention = Mention.Always },
         new("early-end", "The run ended too early", Warning, UnfinishedFindings.Of, UnfinishedFindings.Say,
             "A run used up its epochs before its `duration` (`cause` is `epochs-used-up`), or ended before a fault "
             + "began (`fault-not-reached`). Runs without the fault are not compared with runs that had it. Two more "
             + "causes leave the exit code alone. With `nodes-due-back`, `count` nodes [had not "
             + "returned](../divergence.md#nodes-that-are-due-back), and `value` is the `duration` in seconds that "
             + "observes them. With `action-too-late`, a governance transaction was not yet sealed, a live change had "
-            + "not reached all its nodes, or a fault began after a study's window."),
+            + "not reached all its nodes, or a fault began after a study's window.")
+        { KindOf = UnfinishedFindings.LeadOf, HasDetail = false, Remarks = UnfinishedFindings.Remedies },
         new("not-robust", null, Warning, ProblemFindings.Reversals, text => text.Each(),
             "Changing a [model assumption](../compare-parameters.md#test-the-assumptions) reverses, or may reverse, "
             + "a verdict."),
@@ -134,99 +133,154 @@ public static class FindingCatalogue
             + "wrong. `value` is the factor."),
         new("divergence", "Nodes diverged", Warning, UpgradeFindings.Divergences, text => text.InRuns("Nodes diverged"),
             "A node [computed an incorrect result](../divergence.md). Scenarios without an upgrade report only what "
-            + "nodes detect. It is a note if the answer is about divergence.") { Concern = Concern.Divergence },
+            + "nodes detect. It is a note if the answer is about divergence.")
+        {
+            Concern = Concern.Divergence, Rank = OutcomeRank.Divergence, Mention = Mention.IfGravest,
+            Tally = Tally.DivergedRuns, OwnCauses = UpgradeFindings.DivergenceCauses,
+        },
         new(RunFindings.UnapprovedSeals, "Blocks were sealed unverified", Warning,
             SymptomFindings.Of(SymptomKind.UnverifiedSeals),
             text => text.InRuns("Blocks were sealed without the approvals of verification nodes"),
             "Blocks were sealed without approvals, by emergency sealing or because none are required. `value` is their "
-            + "mean number in the affected runs."),
+            + "mean number in the affected runs.") { Rank = OutcomeRank.Degraded },
         new("unsealed-transactions", "Transactions were not sealed", Warning,
             SymptomFindings.Of(SymptomKind.UnsealedTransactions),
             SymptomFindings.SayUnsealed,
             "Over 10% of a run's transactions were refused or not sealed within 2 min, or over 10% of those of any 2 "
-            + "min, and at least ten, were refused or lost. `value` is the largest share of a whole run."),
+            + "min, and at least ten, were refused or lost. `value` is the largest share of a whole run.")
+        { Rank = OutcomeRank.Losses, Clause = SymptomFindings.Unsealed },
         new(DropFindings.Code, "Transactions were dropped", Warning, DropFindings.Of, DropFindings.Say,
             "[Full pools](../load.md#lost-transactions) dropped transactions. `value` is the largest share. "
-            + "`lost-transactions` includes them."),
+            + "`lost-transactions` includes them.")
+        { Rank = OutcomeRank.Losses, Mention = Mention.IfGravest, Clause = DropFindings.Dropped },
         new("overload", "A stage was overloaded", Warning, OverloadFindings.Of, OverloadFindings.Say,
             "A stage of the transaction pipeline [cannot keep up](../load.md#overload). `metric` names the stage, and "
             + "`value` is its median load as a multiple of capacity. Without `causes`, only a growing latency shows "
-            + "it."),
+            + "it.")
+        {
+            Rank = OutcomeRank.Degraded, Clause = OverloadFindings.Overloaded,
+            KindOf = one => one.Overload?.Stage.ToString(),
+        },
         new("leader-only-finality", null, Warning, StudyFindings.LeaderOnlyFinality, text => text.Each(),
             "A set has [`finalize-on-qc`](../try-your-own-rule.md) without `broadcast-qc`, so only the next leader "
             + "finalizes early. Finality latency ends when the first node finalizes, so it overstates the gain."),
         new("limit", "A limit was broken", Warning, StudyFindings.Limits, text => text.Each(),
             "A run breaks one of the scenario's [`limits`](../statistics.md#bounds) although "
-            + "its set is not ruled out, or the only set is not shown to meet a limit."),
+            + "its set is not ruled out, or the only set is not shown to meet a limit.")
+        { InAllSets = StudyFindings.AllBreaches, Remarks = StudyFindings.OnlyBreach },
         new("epoch-fallback", "Epoch fallback mode began", Warning,
             SymptomFindings.Of(SymptomKind.EpochFallback, UpgradeFindings.EpochFallbacks),
             text => text.InRuns("The network entered epoch fallback mode"),
-            "The network entered epoch fallback mode (EFM) during the run."),
+            "The network entered epoch fallback mode (EFM) during the run.")
+        {
+            // It always follows a missed deadline, so its cause needs no row.
+            Rank = OutcomeRank.FailedPlan, Tally = Tally.Fallbacks, ListsCauses = false,
+            IsIn = run => run is { ForkedSince: null, Divergence.FallbackAt: not null },
+            CauseIn = run => Symptoms.Of(run).FirstOrDefault(one => one.Kind is SymptomKind.EpochFallback)?.Cause,
+        },
         new("not-activated", "The upgrade did not complete", Warning, UpgradeFindings.NotActivated,
             text => text.InRuns("The upgrade did not complete"),
             "The chain never switched to the new image's rules, although finalization did not halt. Nodes may have "
-            + "upgraded."),
+            + "upgraded.")
+        { Rank = OutcomeRank.FailedPlan, Mention = Mention.IfGravest, IsIn = WindowValues.IsNotActivated },
         new(Harm.CalledOff.Code, "The upgrade was called off", Warning,
             SymptomFindings.Of(SymptomKind.CalledOff, UpgradeFindings.CalledOff),
             text => text.InRuns("The upgrade was called off"),
-            "Operators who follow the [runbook](../divergence-study.md#recovery) gave the upgrade up."),
+            "Operators who follow the [runbook](../divergence-study.md#recovery) gave the upgrade up.")
+        { Rank = OutcomeRank.FailedPlan, IsIn = Harm.CalledOff.IsIn },
         new("spork", "The network needed a spork", Warning,
             UpgradeFindings.Sporks, text => text.InRuns("Repairs failed, and the network sporked"),
-            "The runbook's repairs did not end an outage, so operators took its last resort."),
+            "The runbook's repairs did not end an outage, so operators took its last resort.")
+        {
+            Rank = OutcomeRank.FailedPlan, Mention = Mention.IfGravest,
+            IsIn = run => run[RecoveryMetrics.Sporks.Name] > 0,
+        },
         new("stuck-nodes", "Nodes got stuck for good", Warning,
             SymptomFindings.Of(SymptomKind.StuckNodes, UpgradeFindings.StuckNodes),
             text => text.InRuns("Nodes got stuck for good"),
-            "A node stopped working and never recovered, although the network was live."),
+            "A node stopped working and never recovered, although the network was live.")
+        { Rank = OutcomeRank.LostNodes },
         new("nodes-behind", "Nodes fell behind and did not catch up", Warning,
             SymptomFindings.Of(SymptomKind.NodesBehind),
             text => text.InRuns("Nodes fell behind and did not catch up"),
-            "A node ended 100 blocks or more behind, and would not catch up in 5 min. `value` is the largest lag."),
+            "A node ended 100 blocks or more behind, and would not catch up in 5 min. `value` is the largest lag.")
+        { Rank = OutcomeRank.LostNodes },
         new(BeaconKeyFindings.Code, "Nodes had no beacon key", Warning, BeaconKeyFindings.Of, BeaconKeyFindings.Say,
             "A DKG succeeded, but left consensus nodes without a random beacon key. With flow-go's default flags, they "
-            + "cannot restart in the epoch that follows. `value` is their largest share."),
+            + "cannot restart in the epoch that follows. `value` is their largest share.")
+        {
+            Rank = OutcomeRank.LostNodes, Mention = Mention.IfGravest,
+            Remarks = _ => ["With flow-go's default flags, a node without a beacon key cannot restart."],
+        },
         new("unplanned-change", "The rules changed unplanned", Warning, UpgradeFindings.UnplannedChanges,
             text => text.InRuns("The rules changed at an unplanned height"),
-            "The sealed chain adopted the new rules at an unplanned height."),
+            "The sealed chain adopted the new rules at an unplanned height.")
+        { Rank = OutcomeRank.FailedPlan, IsIn = run => run.Divergence?.Heights?.UnplannedChange is not null },
         new("outside-window", "Nodes diverged outside the window", Warning, UpgradeFindings.OutsideWindow,
             text => text.InRuns("Nodes diverged outside the counted period",
                 "write a longer 'divergence-window' to count them"),
             "Divergence rates omit nodes that diverged outside the [window](../divergence.md#the-window). It is "
             + "reported if only such nodes diverged, or if they exceed 1% of a role's nodes.")
-        { Concern = Concern.Divergence },
+        {
+            Concern = Concern.Divergence, Rank = OutcomeRank.Divergence, Mention = Mention.IfGravest,
+            Remarks = _ => ["To count all divergences, write a longer 'divergence-window', or a study's 'observe'."],
+        },
         new("wrong-rules", "Nodes ran the wrong rules, but none diverged", Warning, UpgradeFindings.WrongRules,
             text => text.InRuns("Nodes processed blocks with the wrong software version",
                 "only chance kept them from diverging"),
             "Nodes processed blocks with the wrong software version, but by chance none diverged.")
-        { Concern = Concern.Exposure },
+        {
+            Concern = Concern.Exposure, Rank = OutcomeRank.Divergence,
+            IsIn = run => run.Divergence?.Cases.Any(one => one.Exposure is not null) is true,
+            Remarks = _ => ["Only chance kept the nodes with the wrong rules from diverging."],
+        },
         new("plan-deviation", "The plan was not completed", Warning,
             UpgradeFindings.PlanDeviations, UpgradeFindings.PlanDeviationText,
-            "A planned operator action did not happen. To see why, `explain` the run."),
+            "A planned operator action did not happen. To see why, `explain` the run.")
+        { Rank = OutcomeRank.FailedPlan, KindOf = one => UpgradeFindings.Deviation(one).What },
         new("partial-change", "Nodes lacked a live change", Warning, LiveChangeFindings.Of, LiveChangeFindings.Say,
             "Up to `count` nodes per run [lacked a value](../compare-parameters.md#missed-and-undone-changes) of "
-            + "`set-config`. The `cause` is `change-missed`, `change-undone` or `change-refused`."),
+            + "`set-config`. The `cause` is `change-missed`, `change-undone` or `change-refused`.")
+        { Rank = OutcomeRank.FailedPlan },
         new("procedure-overrun", "The procedure overran", Warning,
             ProcedureFindings.Overruns, ProcedureFindings.OverrunText,
             "Your procedure needed up to `value` seconds more than `within` allows. The run went on, but the "
-            + "divergence window did not. A procedure that only waits is given up after 30 minutes."),
+            + "divergence window did not. A procedure that only waits is given up after 30 minutes.")
+        {
+            Rank = OutcomeRank.FailedPlan,
+            Remarks = _ => ["Rates can miss what happened after the procedure's time; write a longer 'within'."],
+        },
         new("message-too-large", "Messages were too large", Warning, ProblemFindings.Of(ProblemKind.MessageTooLarge),
             text => text.InRuns("Messages were too large to send"),
-            "A node could not publish a message, because it exceeds gossip's size limit."),
+            "A node could not publish a message, because it exceeds gossip's size limit.")
+        { Rank = OutcomeRank.Degraded, IsIn = run => run.Oversized is not null },
         new("split-mesh", "A gossip mesh stayed split", Warning, ProblemFindings.Of(ProblemKind.MeshSplit),
             text => text.InRuns("A gossip mesh stayed split"),
-            "A gossip mesh formed during a partition and stayed split, so latencies stay higher."),
+            "A gossip mesh formed during a partition and stayed split, so latencies stay higher.")
+        { Rank = OutcomeRank.Degraded, IsIn = run => run.SplitMesh is not null },
         new(UplinkFindings.Code, UplinkFindings.Label, Warning, UplinkFindings.Of, UplinkFindings.Say,
             "Relaying gossip [needs more bandwidth](../model.md#bandwidth) than `network.uplink`, so the simulated "
-            + "latencies are too low. `value` is the highest need of a run, in bits per second and node."),
+            + "latencies are too low. `value` is the highest need of a run, in bits per second and node.")
+        {
+            // It makes every latency too low.
+            Rank = OutcomeRank.Degraded, Mention = Mention.Always, Clause = UplinkFindings.Sized,
+            Remarks = _ => [UplinkFindings.Consequence],
+        },
         new(LossFindings.Code, LossFindings.Label, Warning, LossFindings.Detect, LossFindings.Say,
             "Transactions were [refused or lost](load-rules.md#lost-transactions). `count` is their number over all "
-            + "runs, `value` the largest share of a run, and `cause` the commonest reason."),
+            + "runs, `value` the largest share of a run, and `cause` the commonest reason.")
+        {
+            Rank = OutcomeRank.Losses, Clause = some => LossText.Clause(some.SelectMany(one => one.Runs)),
+            Remarks = _ => [LossFindings.Gate],
+        },
         new("low-headroom", null, Warning, StudyFindings.LowHeadroom, text => text.Each(),
             "A set that `tune` chose leaves only `value` seconds between the longest view and the timeout."),
         new("few-outages", null, Warning, StudyFindings.FewOutages, text => text.Each(),
             "Fewer than five seeds had one of the scenario's random node `outages`."),
         new("rule-clamped", "Your rule was clamped", Note, RuleFindings.Clamped, text => text.Each(),
             "Your own `controller` or `timeout` [rule](../try-your-own-rule.md) (the `cause`) returned times outside "
-            + "the set's limits. `value` is their share of its calls, over all nodes and runs."),
+            + "the set's limits. `value` is their share of its calls, over all nodes and runs.")
+        { Clause = RuleFindings.WasClamped, KindOf = one => one.Evidence.Cause },
         new("missing-runs", null, Note, StudyFindings.MissingRuns, text => text.Each(),
             "Some planned runs have no result, for example because a command selected one seed."),
         new("not-stored", null, Note, StudyFindings.NotStored, text => text.Each(),
@@ -239,7 +293,7 @@ public static class FindingCatalogue
     internal static Diagnostic[] Of(ScenarioResult result, bool isShort) =>
     [
         .. from rule in All
-           let found = rule.Detect(result).Select(one => AffectedRuns.Added(rule.Code, one, result)).ToArray()
+           let found = rule.Detect(result).Select(one => AffectedRuns.Added(rule, one, result)).ToArray()
            where found.Length > 0
            let diagnostic = Diagnostic.Of(rule, found, result, isShort)
            orderby diagnostic.Severity, diagnostic.Severity is Warning && !diagnostic.Fails

@@ -88,6 +88,33 @@ internal static class HaltFindings
         })).InRuns(leads is [var only] ? only : "Finalization or sealing halted");
     }
 
+    /// <summary>The stages that halted for good; null if some halt has an <see cref="Ending"/>.</summary>
+    public static Prose? Halted(Occurrence[] some) => some.Any(one => Ending(one) is not null) ? null
+        : ProblemLabels.Causes(some, one => one.Evidence.Cause is "sealing" ? "sealing" : "finalization") + " halted";
+
+    /// <summary>The label of a halt that ended, or still may; null for any other.</summary>
+    public static string? Ending(Occurrence one) => one.Evidence.Cause switch
+    {
+        "finalization-may-resume" => "Finalization stalled until the end",
+        "resumed" => "The chain stalled beyond the observed period",
+        "recovered" => "The chain halted until repaired",
+        _ => null,
+    };
+
+    public static IEnumerable<string> Remarks(Diagnostic halts)
+    {
+        if (halts.Occurrences.Any(one => one.Evidence.OfRuns > 1)) yield return "A halt can hide later problems.";
+        if (halts.Occurrences.Select(one => one.Proviso).Distinct().ToArray() is [{ } shared])
+            yield return $"{MetricFormatter.Capitalized(shared)}.";
+    }
+
+    public static Prose Stalled(Occurrence[] some)
+    {
+        bool isOpen = some.All(one => one.Evidence.Cause!.EndsWith(Open, StringComparison.Ordinal));
+        return $"{ProblemLabels.Causes(some, one => one.Evidence.Cause!.Split('-')[0])} stalled "
+            + Say($"{(isOpen ? "until the end, " : "")}for {Figure.Largest(some.Select(one => one.Size!))}");
+    }
+
     /// <summary>The longest outage of each stage, in each set and condition. Sealing has its own if only execution
     /// explains it.</summary>
     public static IEnumerable<Occurrence> Outages(ScenarioResult result) =>

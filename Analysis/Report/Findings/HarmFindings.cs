@@ -29,6 +29,19 @@ internal static class HarmFindings
             Detail = Say($"for {one.Size}") + (isOpen ? ", and still at the end" : ""),
         };
 
+    public static Prose CollectionStalled(Occurrence[] some) =>
+        Say($"collection stalled for {Figure.Largest(some.Select(one => one.Size!))}")
+        + (some.All(one => one.Evidence.Cause is "to-the-end") ? " (still at the end of a run)" : "");
+
+    public static Prose RanOffSchedule(Occurrence[] some)
+    {
+        string side = ProblemLabels.Causes(some, one => one.Evidence.Cause!);
+        if (some.All(one => one.Size is not null))
+            return $"the epoch ran {Figure.Largest(some.Select(one => one.Size!))} {side}";
+        if (some.Any(one => one.Evidence.Value is null || one.Size is not null)) return "the epoch ran off schedule";
+        return $"the epoch ran at a mean rate that ends it {ProblemLabels.LargestShare(some)} {side}";
+    }
+
     /// <summary>Finds the sets that cannot hold the target view time, or do not return to their schedule.</summary>
     /// <remarks>Near a set's limit only some runs drift, and short runs give no estimate.</remarks>
     public static IEnumerable<Occurrence> OffSchedule(ScenarioResult result) =>

@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
@@ -11,10 +10,10 @@ internal static class LateFindings
     /// <summary>A finding within the counted period, and then after it. A part without runs is left out.</summary>
     public static IEnumerable<Diagnostic> Split(ScenarioResult result, Diagnostic finding)
     {
-        if (result.Runs <= 1 || !finding.CountsRuns || MetricOf(result, finding.Code) is not { } metric)
+        if (result.Runs <= 1 || !finding.CountsRuns || MetricOf(result, finding.Rule) is not { } metric)
             return [finding];
         return finding.Occurrences
-            .SelectMany(one => one.Parts?.Select(part => AffectedRuns.Added(finding.Code, part, result))
+            .SelectMany(one => one.Parts?.Select(part => AffectedRuns.Added(finding.Rule, part, result))
                 ?? ByMetric(one, metric))
             .GroupBy(one => one.IsLate).OrderBy(same => same.Key)
             .Select(same => finding with { Occurrences = [.. same] });
@@ -24,18 +23,13 @@ internal static class LateFindings
     public static string Label(string what) => $"After the counted period, {MetricFormatter.InLowerCase(what)}";
 
     /// <summary>The metric that counts a finding within the window; null if the answer counts whole runs.</summary>
-    private static string? MetricOf(ScenarioResult result, string code)
+    private static string? MetricOf(ScenarioResult result, FindingRule rule)
     {
-        string? metric = code switch
-        {
-            "halt" => WindowMetrics.Halted.Name,
-            "incorrect-seal" => WindowMetrics.IncorrectSeal.Name,
-            "epoch-fallback" => "fallback-run",
-            _ => null,
-        };
+        // The finding on divergence counts only the window already.
+        if (rule is not { Tally.Metric: var metric, Rank: not OutcomeRank.Divergence }) return null;
         if (result.KeyMetrics.Contains(metric)) return metric;
         // The table on new consensus rules has the halts of whole runs.
-        if (code is not "halt" || result.Subject is AnswerSubject.Rules) return null;
+        if (rule.Rank is not OutcomeRank.Halt || result.Subject is AnswerSubject.Rules) return null;
         return result.Subject.IsOfUpgrade() || result is not { Arms: [], RareCause: null } ? metric : null;
     }
 

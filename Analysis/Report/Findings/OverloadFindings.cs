@@ -43,6 +43,15 @@ internal static class OverloadFindings
         return Prose.Join(" ", sentences);
     }
 
+    /// <summary>Null if only a growing latency shows some overload.</summary>
+    public static Prose? Overloaded(Occurrence[] some)
+    {
+        if (some.Any(one => one.Overload is null)) return null;
+        Prose[] capacities = [.. some.Select(one => (Prose)OverloadText.Capacity(one.Overload!)).Distinct()];
+        return OverloadText.Clause(some.Select(one => one.Overload!))
+            + (capacities is [var only] ? Prose.Say($" (capacity {only})") : "");
+    }
+
     private static Occurrence OfStage(ScopedRuns sample, Dictionary<RunKey, Overload> byRun)
     {
         Overload middle = byRun.Values.OrderBy(one => one.Load).ElementAt(byRun.Count / 2);

@@ -78,6 +78,7 @@ internal static class ProblemFindings
             arm.Set == problem.Set && arm.Impact?.DivergedRuns > 0) is true
         select one with
         {
+            IsIn = one.IsIn ?? (problem.Metric is { } load ? run => run[load] > 1 : null),
             Detail = problem.Metric is null
                 ? Say($"{MetricFormatter.Capitalized(one.Detail!)} {FindingText.Runs(result, one)}")
                     + (hasDiverged ? "; diverged nodes may be the cause." : ".")

@@ -23,27 +23,27 @@ internal static class ProblemRows
     /// <summary>Errors, then symptoms by their gravity, then other findings. Losses are last, as most restarts have
     /// some.</summary>
     public static IEnumerable<Diagnostic> InOrder(IEnumerable<Diagnostic> all) => all.OrderBy(one =>
-        (one.Severity is not FindingSeverity.Error, SymptomClaims.RankOf(one.Code) ?? int.MaxValue,
-            one.Code is LossFindings.Code));
+        (one.Severity is not FindingSeverity.Error, (int?)one.Rule.Symptom ?? int.MaxValue,
+            one.Rule is { Rank: OutcomeRank.Losses, Mention: Mention.Never }));
 
     /// <summary>A finding's row, a row for each of its kinds if it has several, and its causes.</summary>
     public static IEnumerable<ProblemRow> Of(ScenarioResult result, Diagnostic finding)
     {
         ProblemRow whole = Row([.. finding.Occurrences]);
-        var kinds = ProblemLabels.ByKind(finding.Code, finding.Occurrences);
+        IGrouping<string?, Occurrence>[] kinds = [.. finding.Occurrences.GroupBy(finding.Rule.KindOf)];
         IEnumerable<ProblemRow> parts = kinds.Where(_ => kinds.Length > 1).Select(kind => Row([.. kind]));
 
-        // Fallback mode always follows a missed deadline, and a consequence has the cause of another row.
-        if (finding.Code is not "epoch-fallback" && !finding.Occurrences.Any(one => one.IsConsequence))
+        // A consequence has the cause of another row.
+        if (finding.Rule.ListsCauses && !finding.Occurrences.Any(one => one.IsConsequence))
             parts = parts.Concat(Causes(result, whole));
         string label = finding.IsLate ? LateFindings.Label(whole.Label) : whole.Label;
         if (ProblemLabels.IsOfOneRun(result) && !ResultsTable.IsStory(result))
-            label = ProblemLabels.WithOnset(label, finding.Occurrences).Text;
+            label += ProblemLabels.Onset(finding.Rule, [.. finding.Occurrences]).Text;
         return parts.Select(part => part with { IsPart = true })
             .Prepend(whole with { Label = $"{label} [{finding.Code}]" });
 
         ProblemRow Row(Occurrence[] some) =>
-            new(finding, ProblemLabels.Of(result, finding, some).Text, Counts(result, some));
+            new(finding, ProblemLabels.Describe(result, finding, some).Text, Counts(result, some));
     }
 
     public static Dictionary<FindingScope, RunCount> Counts(ScenarioResult result, IEnumerable<Occurrence> all) =>
@@ -63,12 +63,12 @@ internal static class ProblemRows
     private static IEnumerable<ProblemRow> Causes(ScenarioResult result, ProblemRow whole)
     {
         var causes = whole.Finding.Occurrences.GroupBy(one => result.AsSampled(one.Scope))
-            .SelectMany(same => AffectedRuns.ByCause(whole.Finding.Code, same),
+            .SelectMany(same => AffectedRuns.ByCause(whole.Finding.Rule, same),
                 (same, cause) => (Scope: same.Key, cause.Name, cause.Runs)).ToArray();
         var byName = causes.ToLookup(one => one.Name);
-        return ProblemLabels.ByKind(whole.Finding.Code, whole.Finding.Occurrences)
+        return whole.Finding.Occurrences.GroupBy(whole.Finding.Rule.KindOf)
             .SelectMany(kind => kind.GroupBy(one => one.Scope))
-            .SelectMany(same => AffectedRuns.ByCause(whole.Finding.Code, same))
+            .SelectMany(same => AffectedRuns.ByCause(whole.Finding.Rule, same))
             .OrderByDescending(one => one.Runs.Length)
             .DistinctBy(one => one.Name)
             .Select(cause => new ProblemRow(whole.Finding, $"cause: {cause.Name}", byName[cause.Name].ToDictionary(

@@ -24,8 +24,8 @@ internal static class ProblemScopes
     /// the leading sets, so its row also gets the breaches of the others.</summary>
     public static Diagnostic BySet(ScenarioResult result, Diagnostic finding) => finding with
     {
-        Occurrences = finding is { Code: "limit", CountsRuns: true }
-            ? [.. StudyFindings.AllBreaches(result).Select(one => AffectedRuns.Added(finding.Code, one, result))]
+        Occurrences = finding is { Rule.InAllSets: { } inAllSets, CountsRuns: true }
+            ? [.. inAllSets(result).Select(one => AffectedRuns.Added(finding.Rule, one, result))]
             : [.. finding.Occurrences.SelectMany(one => Split(result, one))],
     };
 

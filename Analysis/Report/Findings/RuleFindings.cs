@@ -36,4 +36,8 @@ internal static class RuleFindings
             };
         }
     }
+
+    public static Prose WasClamped(Occurrence[] some) =>
+        $"your {ProblemLabels.Causes(some, one => one.Evidence.Cause!)} "
+        + Prose.Say($"rule was clamped in {ProblemLabels.LargestShare(some)} of its calls");
 }

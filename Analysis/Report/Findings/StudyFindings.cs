@@ -30,6 +30,10 @@ internal static class StudyFindings
     public static IEnumerable<Occurrence> AllBreaches(ScenarioResult result) =>
         result.Limits.Where(limit => limit.Runs > 0).Select(limit => Of(result, limit));
 
+    /// <summary>The whole sentence, if only one set and condition breaks a limit.</summary>
+    public static IEnumerable<string> OnlyBreach(Diagnostic finding) =>
+        finding.Occurrences.DistinctBy(one => one.Scope).Count() == 1 ? [finding.Text] : [];
+
     private static Occurrence Of(ScenarioResult result, LimitResult limit) => new(
         new FindingScope(limit.Set, limit.Condition == result.Conditions[0] ? null : limit.Condition),
         (limit.Runs > 0 ? new FindingEvidence(limit.Runs, limit.OfRuns) : new FindingEvidence()) with
@@ -39,6 +43,9 @@ internal static class StudyFindings
             Cause = NameOf(limit.State),
         })
     {
+        IsIn = limit.Runs > 0 && (limit.Worst ?? limit.Estimate?.Value) is { } worst
+            ? run => run[limit.Metric] == worst
+            : null,
         Label = $"The limit {limit.InPercent} was "
             + (limit.Estimate?.CensoredRuns > 0 ? "broken or its value censored" : "broken"),
         Detail = Text(result, limit),

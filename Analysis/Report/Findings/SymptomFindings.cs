@@ -23,6 +23,9 @@ internal static class SymptomFindings
     public static Prose SayUnsealed(FindingText text) =>
         SayShare(text, UnsealedText.Predicate(text.All.SelectMany(one => one.Runs)));
 
+    public static Prose Unsealed(Occurrence[] some) => ProblemLabels.LargestShare(some)
+        + $" of transactions {UnsealedText.Predicate(some.SelectMany(one => one.Runs))}";
+
     /// <summary>Opens with the largest share, as in <c>Up to 74% of transactions were not sealed</c>.</summary>
     public static Prose SayShare(FindingText text, string predicate) =>
         text.Of(text.All.Select(one => text.All.All(other => Equals(other.Detail, one.Detail))

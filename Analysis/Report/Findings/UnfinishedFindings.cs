@@ -45,5 +45,9 @@ internal static class UnfinishedFindings
         : (all.Any(one => one.IsLowerBound) ? "they may yet diverge, so " : "")
             + $"write {all[0].Duration} to observe their return";
 
+    public static IEnumerable<string> Remedies(Diagnostic finding) => finding.Occurrences.GroupBy(LeadOf).SelectMany(
+        same => Advice([.. same]) is { } advice ? [$"Some nodes were not back at the end; {advice}."]
+            : same.DistinctBy(one => one.Evidence.Cause).Select(one => $"{same.Key}: {one.Detail}."));
+
     private static bool Is(Occurrence one, ProblemKind kind) => one.Evidence.Cause == NameOf(kind);
 }

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
@@ -52,6 +53,14 @@ internal static class UpgradeFindings
             IsInAnswer = result.Subject.IsOfUpgrade() || result.RareCause is not null,
         }),
     ];
+
+    /// <summary>The kinds of case in which a run's nodes diverged.</summary>
+    public static IEnumerable<FindingCause> DivergenceCauses(Measurement run) =>
+        from one in run.Divergence?.Cases ?? []
+        where one.Divergence is not null
+        group one by one.Kind into same
+        select new FindingCause(NameOf(same.Key), 1, run.Key, same.Min(one => one.Divergence!.Height),
+            [.. same.Select(one => new CauseNode(one.Node, NameOf(NodeStallState.Diverged), one.Image)).Distinct()]);
 
     public static IEnumerable<Occurrence> StuckNodes(ScenarioResult result) =>
         OfNodes(result, arm => arm.Cases.Where(one => one.Case.IsStuck), one => !one.StuckInWindow);

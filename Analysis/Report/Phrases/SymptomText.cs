@@ -13,33 +13,11 @@ internal static class SymptomText
 {
     public const string None = "none", NotStored = "not stored";
 
-    /// <summary>A symptom's name in cells and lists.</summary>
-    public static string Noun(SymptomKind kind) => kind switch
-    {
-        SymptomKind.Fork => "forks",
-        SymptomKind.IncorrectSeal => "incorrect seals",
-        SymptomKind.Halt => "halts",
-        SymptomKind.FinalizationStall => "finalization stalls",
-        SymptomKind.ExecutionStall => "execution stalls",
-        SymptomKind.SealingStall => "sealing stalls",
-        SymptomKind.CollectionStall => "collection stalls",
-        SymptomKind.EpochFallback => "EFM",
-        SymptomKind.UnverifiedSeals => "unverified seals",
-        SymptomKind.UnsealedTransactions => "late or unsealed transactions",
-        SymptomKind.Overload => "overload",
-        SymptomKind.CrashLoop => "crash loops",
-        SymptomKind.CalledOff => "called off",
-        SymptomKind.StuckNodes => "stuck nodes",
-        SymptomKind.NodesBehind => "nodes behind",
-        SymptomKind.OffSchedule => "off schedule",
-        _ => throw new ArgumentOutOfRangeException(nameof(kind)),
-    };
-
     /// <summary>The name of one kind of symptom, as exact as some samples of it allow.</summary>
     public static string Noun(params IReadOnlyList<SharedSymptom> same) =>
         same[0].Kind is SymptomKind.UnsealedTransactions
             ? UnsealedText.Noun(same.SelectMany(one => one.Runs))
-            : Noun(same[0].Kind);
+            : same[0].Kind.Row().Noun;
 
     /// <summary>A sample's cell, such as <c>halts 9/15, EFM 2/15</c>, without the stalls and the drift that are
     /// part of a halt.</summary>
@@ -72,29 +50,17 @@ internal static class SymptomText
         string upTo = symptom.Each.Count > 1 ? "up to " : "";
         return symptom.Kind switch
         {
-            SymptomKind.Fork => "two blocks of one height were finalized",
-            SymptomKind.IncorrectSeal => "an incorrect result was sealed",
             SymptomKind.Halt => $"{Halted(symptom)} halted",
-            SymptomKind.FinalizationStall => Stalled("finalization"),
-            SymptomKind.ExecutionStall => Stalled("execution"),
-            SymptomKind.SealingStall => Stalled("sealing"),
-            SymptomKind.CollectionStall => Stalled("collection"),
-            SymptomKind.EpochFallback => "the network entered epoch fallback mode (EFM)",
-            SymptomKind.UnverifiedSeals => "blocks were sealed without verification",
+            >= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall =>
+                Say($"{symptom.Kind.Row().Clause} for {Figure.Longest(symptom.Each.Select(one => one.Size ?? 0))}"),
             SymptomKind.UnsealedTransactions =>
                 Say($"{upTo}{MetricFormatter.Percent(size.Value)} of transactions "
                     + $"{UnsealedText.Predicate(symptom.Runs)}"),
             SymptomKind.Overload => OverloadText.Clause(symptom.Runs.SelectMany(run => run.Health!.Overloads)),
             SymptomKind.CrashLoop => CrashText.Clause(symptom.Runs),
-            SymptomKind.CalledOff => "the upgrade was called off",
-            SymptomKind.StuckNodes => "nodes were stuck for good",
             SymptomKind.NodesBehind => $"nodes fell {upTo}{Count((int)size.Value, "block")} behind",
-            SymptomKind.OffSchedule => "the epoch ran off schedule",
-            _ => throw new ArgumentOutOfRangeException(nameof(symptom)),
+            _ => symptom.Kind.Row().Clause,
         };
-
-        Prose Stalled(string stage) =>
-            $"{stage} stalled for {Figure.Longest(symptom.Each.Select(one => one.Size ?? 0))}";
     }
 
     /// <summary>The clauses of several symptoms, without mere consequences.</summary>

@@ -18,12 +18,10 @@ internal sealed record Tally(string Metric, string Event, string Noun)
     public static readonly Tally IncorrectSeals =
         new(WindowMetrics.IncorrectSeal.Name, "an incorrect result was sealed", "run") { Code = "incorrect-seal" };
 
-    private static readonly Tally[] OfRuns =
-    [
-        DivergedRuns, Halts, IncorrectSeals,
-        new(RateMetrics.FallbackRun.Name, "the network entered epoch fallback mode", "run")
-        { Code = "epoch-fallback" },
-    ];
+    public static readonly Tally Fallbacks =
+        new(RateMetrics.FallbackRun.Name, "the network entered epoch fallback mode", "run") { Code = "epoch-fallback" };
+
+    private static readonly Tally[] OfRuns = [DivergedRuns, Halts, IncorrectSeals, Fallbacks];
 
     /// <summary>The code of the finding that counts the same runs; null for divergence.</summary>
     public string? Code { get; private init; }
@@ -37,10 +35,6 @@ internal sealed record Tally(string Metric, string Event, string Noun)
         string among = rate.Group is { } some ? $" ({some.Label})" : "";
         return new Tally(metric, $"{NodesOf(rate.Role)}{among} diverged", rate.Noun);
     }
-
-    /// <summary>The share of the runs that have a finding; null if no metric counts them.</summary>
-    public static Tally? OfFinding(string code) =>
-        code is "divergence" ? DivergedRuns : Array.Find(OfRuns, one => one.Code == code);
 
     /// <summary>Null if the arm has no such case. One that cannot diverge is not censored.</summary>
     public Frequency? In(DivergenceArm arm)

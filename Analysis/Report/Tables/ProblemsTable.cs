@@ -106,7 +106,8 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
 
     /// <summary>The runs that could show a problem. One that violated an invariant has no other result.</summary>
     private int Judged(ProblemRow row, FindingScope scope) =>
-        row.Finding is { Severity: FindingSeverity.Error } or { Code: "halt" } ? Totals[scope].Max()
+        row.Finding is { Severity: FindingSeverity.Error } or { Rule.Rank: OutcomeRank.Halt }
+            ? Totals[scope].Max()
             : result.SamplesOf(scope.Set!).FirstOrDefault(sample => sample.Scope == scope)?.Runs.Count ?? 0;
 
     private KeyCell Cell(ProblemRow row, RunCount count)
@@ -140,7 +141,7 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
         if (!AreStored) yield return $"The signs of some problems are {SymptomText.NotStored} in these runs.";
         if (Rows.Any(row => row.Counts.Values.Any(count => count.IsLowerBound)))
             yield return "≥ Lower bound: the kinds of this problem may be in different runs.";
-        foreach (string remark in findings.Where(one => one.CountsRuns).SelectMany(ProblemLabels.Remarks))
+        foreach (string remark in findings.Where(one => one.CountsRuns).SelectMany(Remarks))
             yield return remark;
         if (findings.Where(one => one.Fails).Select(one => one.Code).Distinct().ToArray()
             is [_, ..] codes)
@@ -148,6 +149,9 @@ internal sealed class ProblemsTable(ScenarioResult result, IReadOnlyList<Diagnos
         if (result.Status > result.SelectedStatus)
             yield return "The exit code ignores the cached runs that this command did not select.";
     }
+
+    private static IEnumerable<string> Remarks(Diagnostic finding) =>
+        finding.IsLate ? ["No rate counts what happened after the counted period."] : finding.Rule.Remarks(finding);
 
     /// <summary>Says that the sets and conditions without a column have only zeros; null if there are none.</summary>
     private string? Unaffected()

@@ -8,19 +8,9 @@ namespace FlowSim.Analysis.Report;
 /// always tells a halt, an incorrect seal and a missed expectation.</summary>
 internal static class GravestProblems
 {
-    /// <summary>The findings that tell a harm, beside those on symptoms.</summary>
-    private static readonly string[] OtherHarms =
-    [
-        "violation", "missed-expectation", "divergence", "not-activated", "spork", "outside-window",
-        BeaconKeyFindings.Code, DropFindings.Code, UplinkFindings.Code,
-    ];
-
-    /// <summary>An exceeded uplink is among them, as it makes every latency too low.</summary>
-    private static readonly string[] AlwaysTold = ["halt", "incorrect-seal", "missed-expectation", UplinkFindings.Code];
-
     public static IEnumerable<AnswerClaim> Of(ScenarioResult result, Diagnostic[] findings, Claims? lead)
     {
-        if (lead is null) findings = Array.FindAll(findings, one => AlwaysTold.Contains(one.Code));
+        if (lead is null) findings = Array.FindAll(findings, one => one.Rule.Mention is Mention.Always);
         lead ??= new Claims(Topic.Symptoms);
         (result, findings) = ProblemScopes.Of(result, findings);
         Diagnostic[] harms = [.. ProblemRows.InOrder(findings).Where(IsHarm)];
@@ -39,7 +29,7 @@ internal static class GravestProblems
                 .Min(one => (double?)one.Value.Share);
             worst = [.. worst.Where(one => one.Value.Share >= mildest)];
             bool isCovered = LossFindings.Covers(harm, findings);
-            bool isGrave = rank == 0 || AlwaysTold.Contains(harm.Code);
+            bool isGrave = rank == 0 || harm.Rule.Mention is Mention.Always;
             var told = worst.Where(one => untold.Remove(one.Key.Set) || isGrave).ToArray();
             if (harm.IsLate)
             {
@@ -83,7 +73,8 @@ internal static class GravestProblems
         FindingScope[] scopes = [.. harm.Occurrences.Select(one => one.Scope)];
         IEnumerable<FindingScope> counted = all.Where(one => one.Code == harm.Code && !one.IsLate)
             .SelectMany(one => one.Occurrences, (_, one) => one.Scope);
-        Prose what = ProblemLabels.Of(result, harm, [.. harm.Occurrences.Select(one => one with { Detail = null })]);
+        Occurrence[] plain = [.. harm.Occurrences.Select(one => one with { Detail = null })];
+        Prose what = ProblemLabels.Describe(result, harm, plain);
         string runs = scopes.Except(counted).Any() ? "" : " in further runs";
         return new(Topic.Symptoms, ClaimRank.Detail, $"{LateFindings.Label(what.Text)}{runs}{Whose(result, scopes)}.")
         {
@@ -99,8 +90,8 @@ internal static class GravestProblems
         && (result.Arms.Count <= 1 || ReadoutLeads.CountsRuns(result))
         && all.Any(one => one.Code is "divergence" && (one.IsInAnswer || result.Divergence is not null));
 
-    private static bool IsHarm(Diagnostic one) => one is { CountsRuns: true, IsInAnswer: false }
-        && (SymptomClaims.RankOf(one.Code) is not null || OtherHarms.Contains(one.Code));
+    private static bool IsHarm(Diagnostic one) =>
+        one is { CountsRuns: true, IsInAnswer: false, Rule.Mention: not Mention.Never };
 
     private static (string Runs, string Where) Runs(
         ScenarioResult result, FindingScope scope, Dictionary<FindingScope, RunCount> counts)
@@ -129,8 +120,8 @@ internal static class GravestProblems
         Occurrence[] some = [.. harm.Occurrences
             .Where(one => named.Contains((one.Scope.Set, counts[result.AsSampled(one.Scope)].Runs)))];
         // A curve tells some sets itself, and the figures of the rest alone are not in Problems.
-        Prose what = ProblemLabels.AsListed(result, harm, result.Curve is null ? some : [.. harm.Occurrences]);
-        if (ProblemLabels.IsOfOneRun(result)) return ProblemLabels.WithOnset(what, some) + ".";
+        Prose what = ProblemLabels.Describe(result, harm, result.Curve is null ? some : [.. harm.Occurrences]);
+        if (ProblemLabels.IsOfOneRun(result)) return what + ProblemLabels.Onset(harm.Rule, some) + ".";
         if (places.Length > FindingText.MostNamed)
             return $"{what}{With(scopes)}; at worst in {places[0].Key.Runs}{With(places[0])}{places[0].Key.Where}.";
         var conditions = places.GroupBy(same => same.Key.Where);

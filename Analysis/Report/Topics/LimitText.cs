@@ -147,7 +147,7 @@ internal static class LimitText
         }
 
         Prose[] told = [.. limits.Where(one => one.State == first.State).Select(one =>
-            (one.Symptoms is [var gravest, ..] ? SymptomText.Noun(gravest.Kind)
+            (one.Symptoms is [var gravest, ..] ? gravest.Kind.Row().Noun
                 : Say($"{one.Metric} {new MetricFormatter(one.Quantity, [one.Estimate?.Value]).Cell(one.Estimate)}"))
                     + Where(one))];
         return (first.State is LimitState.Broken ? "broken: " : "not confirmed: ")

@@ -8,12 +8,6 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The symptoms that precede the conclusion in result.json, and what limits the counts of symptoms.</summary>
 internal static class SymptomClaims
 {
-    /// <summary>The codes of the findings that report symptoms, the gravest first.</summary>
-    private static readonly string[] Codes = [.. Enum.GetValues<SymptomKind>().Select(Symptoms.CodeOf).Distinct()];
-
-    /// <summary>A finding's place among the symptoms, the gravest first; null if it reports none.</summary>
-    public static int? RankOf(string code) => Array.IndexOf(Codes, code) is >= 0 and var rank ? rank : null;
-
     /// <summary>The symptoms of the favoured sets, and those that all sets have. Only result.json has these claims.
     /// </summary>
     /// <param name="favoured">The sets that the conclusion speaks well of. Without any, it speaks of all.</param>
@@ -22,7 +16,7 @@ internal static class SymptomClaims
     {
         foreach (Diagnostic one in ProblemRows.InOrder(all))
         {
-            if (one.Severity is FindingSeverity.Error || RankOf(one.Code) is null) continue;
+            if (one.Severity is FindingSeverity.Error || one.Rule.Symptom is null) continue;
             if (result.Sets.Count > 1 && one.Occurrences.All(found => found.IsConsequence)) continue;
             if (result.Runs > 1 && one.Occurrences.All(found => found.FollowsDivergence)) continue;
             string[] sets = SetsOf(one.Occurrences);

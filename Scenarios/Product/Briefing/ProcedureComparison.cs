@@ -48,7 +48,7 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
                     + (cell.IsEstimated ? HaltRisk.Share(cell.Risk(Share).Value) : HaltRisk.Runs(cell.Halts))
                     + string.Concat(cell.Symptoms
                         .Where(symptom => symptom is { IsConsequence: false, Kind: not SymptomKind.Halt })
-                        .Select(symptom => Invariant($"; {SymptomText.Noun(symptom.Kind)} in {symptom.Each.Count}")))),
+                        .Select(symptom => Invariant($"; {symptom.Kind.Row().Noun} in {symptom.Each.Count}")))),
             ]),
         ],
         Points = Precautions is not { } stressed ? [] :

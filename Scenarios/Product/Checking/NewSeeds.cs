@@ -165,35 +165,27 @@ internal sealed class NewSeeds(
 internal sealed record RunEvent(string Name, string Verb)
 {
     public static readonly RunEvent Violation = new("violation", "violated an invariant");
-    public static readonly RunEvent Fork = new("fork", "forked");
-    public static readonly RunEvent Halt = new(Harm.Halt.Code, "halted");
-    public static readonly RunEvent IncorrectSeal = new(Harm.IncorrectSeal.Code, "sealed an incorrect result");
-    public static readonly RunEvent CollectionOutage = new(Harm.CollectionOutage.Code, "had a collection outage");
-    public static readonly RunEvent CalledOff = new(Harm.CalledOff.Code, "called the upgrade off");
-    public static readonly RunEvent OffSchedule = new(Harm.OffSchedule.Code, "ran off schedule");
-    public static readonly RunEvent Outage = new(RunFindings.Outage, "had an outage that ended");
-    public static readonly RunEvent UnapprovedSeals = new(RunFindings.UnapprovedSeals, "had seals without approvals");
-    public static readonly RunEvent Fallback = Of(SymptomKind.EpochFallback, "entered epoch fallback mode");
-    public static readonly RunEvent Unsealed =
-        Of(SymptomKind.UnsealedTransactions, "sealed transactions late or never");
-    public static readonly RunEvent Overload = Of(SymptomKind.Overload, "had an overload");
-    public static readonly RunEvent CrashLoop = Of(SymptomKind.CrashLoop, "had a crash loop");
+    public static readonly RunEvent Fork = Of(SymptomKind.Fork);
+    public static readonly RunEvent Halt = Of(SymptomKind.Halt);
+    public static readonly RunEvent IncorrectSeal = Of(SymptomKind.IncorrectSeal);
+    public static readonly RunEvent CalledOff = Of(SymptomKind.CalledOff);
+    public static readonly RunEvent OffSchedule = Of(SymptomKind.OffSchedule);
     public static readonly RunEvent Keyless = new(BeaconKeyFindings.Code, "left nodes without a beacon key");
-    public static readonly RunEvent Stuck = Of(SymptomKind.StuckNodes, "had stuck nodes");
-    public static readonly RunEvent Behind = Of(SymptomKind.NodesBehind, "left nodes behind");
     public static readonly RunEvent Divergence = new("divergence", "had a diverged node");
     public static readonly RunEvent Miss = new("missed-expectation", "missed an expectation");
     public static readonly RunEvent EarlyEnd = new("early-end", "ended early");
 
-    /// <summary>All event kinds, the most severe first.</summary>
-    public static readonly IReadOnlyList<RunEvent> All =
+    private static readonly RunEvent[] Gravest =
     [
-        Violation, Fork, Halt, IncorrectSeal, Outage, CollectionOutage, CalledOff, OffSchedule, Divergence,
-        UnapprovedSeals, Miss, EarlyEnd,
-        Fallback, Unsealed, Overload, CrashLoop, Stuck, Behind, Keyless,
+        Violation, Fork, Halt, IncorrectSeal, Of(SymptomKind.SealingStall), Of(SymptomKind.CollectionStall), CalledOff,
+        OffSchedule, Divergence, Of(SymptomKind.UnverifiedSeals), Miss, EarlyEnd,
     ];
 
-    private static RunEvent Of(SymptomKind kind, string verb) => new(Symptoms.CodeOf(kind), verb);
+    /// <summary>All event kinds, the most severe first.</summary>
+    public static readonly IReadOnlyList<RunEvent> All =
+        [.. Gravest.Union(SymptomKinds.All.Select(row => Of(row.Kind))), Keyless];
+
+    private static RunEvent Of(SymptomKind kind) => new(kind.Row().Code, kind.Row().Past);
 }
 
 /// <summary>A run with a new seed.</summary>
@@ -253,7 +245,7 @@ internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Findi
             yield return (RunEvent.Miss, $"{missed.Metric} {Expected.Miss(missed, check)}");
         if (CutShort.IsCutShort(run, record)) yield return (RunEvent.EarlyEnd, WrongRun.Text("cut-short"));
         List<string> told = [Harm.IncorrectSeal.Code, Harm.CalledOff.Code];
-        if (CrashLoops.SymptomOf(measured) is { FollowsDivergence: true }) told.Add(RunEvent.CrashLoop.Name);
+        if (CrashLoops.SymptomOf(measured) is { FollowsDivergence: true } loop) told.Add(loop.Kind.Row().Code);
         foreach (ResultFinding finding in RunFindings.Of(measured)
             .Where(one => !told.Contains(one.Code)))
         {

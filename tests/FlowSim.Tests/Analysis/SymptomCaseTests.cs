@@ -195,7 +195,7 @@ public sealed class SymptomCaseTests
         foreach (ScopedRuns sample in result.Samples)
             Assert.That(sample.Runs.Single()["symptoms"], Is.EqualTo(sample.Symptoms.Count));
         Assert.That(result.Samples.SelectMany(sample => sample.Symptoms).Where(one => !one.IsConsequence)
-                .Select(one => Symptoms.CodeOf(one.Kind)).Distinct(),
+                .Select(one => one.Kind.Row().Code).Distinct(),
             Is.SubsetOf(ResultText.FindingsOf(result).Select(one => one.Code)));
         return result;
     }

@@ -157,7 +157,7 @@ public sealed class SymptomTests
 
     [Test]
     public void Every_kind_has_a_finding() => Assert.That(
-        Enum.GetValues<SymptomKind>().Select(Symptoms.CodeOf).Distinct(),
+        SymptomKinds.All.Select(row => row.Code).Distinct(),
         Is.SubsetOf(FindingCatalogue.All.Select(rule => rule.Code)));
 
     [Test]

@@ -77,7 +77,7 @@ public sealed class BoundJudgeTests
 
     [Test]
     public void The_sizes_of_symptoms_are_metrics() => Assert.That(
-        SymptomMetrics.Sizes.SelectMany(size => size.Metrics).Distinct(),
+        SymptomKinds.All.SelectMany(row => row.Sizes).Distinct(),
         Is.SubsetOf(MetricCatalogue.Known.Select(metric => metric.Name)));
 
     private static SetLimit Cap(string metric, double max) =>

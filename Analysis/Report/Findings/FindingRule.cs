@@ -1,0 +1,100 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>How grave an outcome is, the gravest first.</summary>
+internal enum OutcomeRank : byte
+{
+    Unsafe,
+    Halt,
+    Divergence,
+    FailedPlan,
+    LostNodes,
+    Degraded,
+    Stall,
+    Losses,
+}
+
+/// <summary>A kind of finding.</summary>
+public sealed record FindingRule
+{
+    internal FindingRule(string code, string? label, FindingSeverity severity,
+        Func<ScenarioResult, IEnumerable<Occurrence>> detect, Func<FindingText, Prose> say, string meaning) =>
+        (Code, Label, Severity, Detect, Say, Meaning) = (code, label, severity, detect, say, meaning);
+
+    /// <summary>The finding's stable identifier.</summary>
+    public string Code { get; }
+
+    public FindingSeverity Severity { get; }
+
+    /// <summary>The Markdown description for <c>docs/reference</c>.</summary>
+    public string Meaning { get; }
+
+    /// <summary>What happened in a run, as a short clause; null if the finding is about the study.</summary>
+    internal string? Label { get; }
+
+    internal Func<ScenarioResult, IEnumerable<Occurrence>> Detect { get; }
+
+    /// <summary>Builds one sentence for all occurrences.</summary>
+    internal Func<FindingText, Prose> Say { get; }
+
+    /// <summary>The finding's category, which ranks its scenario in the file's overview.</summary>
+    internal Concern Concern { get; init; } = Concern.Other;
+
+    /// <summary>Null unless it is an outcome: something that happened to the network.</summary>
+    internal OutcomeRank? Rank { get; init; }
+
+    /// <summary>The gravest kind of symptom that it reports; null for none.</summary>
+    internal SymptomKind? Symptom => SymptomKinds.All.FirstOrDefault(row => row.Code == Code)?.Kind;
+
+    /// <summary>When the Answer on a metric tells it.</summary>
+    internal Mention Mention { get => field is Mention.Never && Symptom is not null ? Mention.IfGravest : field; init; }
+
+    /// <summary>The label with the largest size in some occurrences. Null, or a null result, leaves the label.
+    /// </summary>
+    internal Func<Occurrence[], Prose?>? Clause { get; init; }
+
+    /// <summary>What follows the label, after a space; null for nothing.</summary>
+    internal Func<Occurrence[], string>? Qualifier { get; init; }
+
+    /// <summary>What tells apart the kinds that a reader must not confuse.</summary>
+    internal Func<Occurrence, string?> KindOf { get; init; } = one => one.Label;
+
+    /// <summary>Whether the label of a single occurrence ends with its detail. If null, it does in the only set.
+    /// </summary>
+    internal bool? HasDetail { get; init; }
+
+    /// <summary>What follows from it, or what to do about it.</summary>
+    internal Func<Diagnostic, IEnumerable<string>> Remarks { get; init; } = _ => [];
+
+    /// <summary>Whether a run has it, for the occurrences that do not say so themselves.</summary>
+    internal Func<Measurement, bool>? IsIn { get; init; }
+
+    /// <summary>What held up an affected run, likewise.</summary>
+    internal Func<Measurement, Blocker?>? CauseIn { get; init; }
+
+    /// <summary>A run's causes in result.json, if they are not what held it up.</summary>
+    internal Func<Measurement, IEnumerable<FindingCause>>? OwnCauses { get; init; }
+
+    /// <summary>Whether each cause has a row.</summary>
+    internal bool ListsCauses { get; init; } = true;
+
+    /// <summary>The metric that counts its runs within an upgrade's window; null for none.</summary>
+    internal Tally? Tally { get; init; }
+
+    /// <summary>The occurrences in all sets, if the finding names only some.</summary>
+    internal Func<ScenarioResult, IEnumerable<Occurrence>>? InAllSets { get; init; }
+}
+
+/// <summary>When the Answer on a metric tells a kind of finding.</summary>
+internal enum Mention : byte
+{
+    Never,
+
+    /// <summary>If it is the gravest of all, or of a set that the Answer speaks well of.</summary>
+    IfGravest,
+
+    Always,
+}
