@@ -132,6 +132,9 @@ public sealed record DivergenceArm
 
     internal bool HasSeveralUpgrades { get; init; }
 
+    /// <summary>Whether the correct rules are those that most of the network follows, as no height is agreed.</summary>
+    internal bool HasNetworkReference { get; init; }
+
     /// <summary>Runs that had entered epoch fallback mode when the observation window closed.</summary>
     public required Frequency RunsInFallback { get; init; }
 
@@ -283,6 +286,7 @@ public sealed record DivergenceArm
             HasBug = arm.Plans.Any(plan => plan.Upgrade?.Images.Any(image => image.Bugs.Count > 0) is true),
             HasSeveralUpgrades = arm.Plans.Any(plan => plan.Upgrade?.NewVersions > 1)
                 || runs.Any(run => run.Upgrade!.Changes.DistinctBy(change => change.Image).Count() > 1),
+            HasNetworkReference = arm.Plans.Any(plan => plan.Upgrade?.HasNetworkReference is true),
             HasStoppingVerifiers = arm.Plans.Any(plan =>
                 plan.Upgrade?.Strategy is Upgrades.HeightCoordinatedUpgrade { Others.Verification: not null }),
             RunsInFallback = Frequency.OfRuns(counted.Select(run => run.IsInFallback), halted),

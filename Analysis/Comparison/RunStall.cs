@@ -23,6 +23,9 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
     /// <summary>The real seconds from which a stall is an outage.</summary>
     public static readonly double Minute = EndedOutages.Shortest.TotalSeconds;
 
+    /// <summary>A planned length ends when the nodes are back. They then catch up before a stage resumes.</summary>
+    private const double SecondsToResume = 20;
+
     public StalledStage Stage => Simulated.Of;
 
     /// <summary>When it began; null if an older record has only its length.</summary>
@@ -75,6 +78,26 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
     /// <summary>Whether it lasts over a minute, and only its plan keeps it from being a symptom.</summary>
     public bool IsPlannedPause => Simulated.Planned is not null && OwnLength.Seconds.Value > Minute && !IsOutage
         && !IsHalt && Follows is not SymptomKind.Halt;
+
+    /// <summary>Whether it waits for execution nodes that have stopped at a version boundary.</summary>
+    public bool IsAtBoundary => Cause is { Cause: StallCause.TooFewExecutionNodes or StallCause.MissingChunkData } cause
+        && (cause.Nodes.Any(node => node.How is NodeStallState.Outdated)
+            || Simulated.Planned?.Kind is WaitKind.SwapDelay);
+
+    /// <summary>Whether it is a pause that the plan has, and kept to its planned length.</summary>
+    public bool IsPlanned
+    {
+        get
+        {
+            if (Ending is not StallEnding.Resumed || IsOutage || Disruption is { WasDiagnosed: true }) return false;
+            NodeStallState[] nodes = [.. Cause?.Nodes.Select(node => node.How) ?? []];
+            // A run's health keeps no plan for a short stall that waited for no operator.
+            if (Simulated.Planned is null)
+                return IsAtBoundary && nodes.All(how => how is NodeStallState.Outdated or NodeStallState.Result);
+            return (IsAtBoundary || nodes.Contains(NodeStallState.StoppedByOperator))
+                && OwnLength.Seconds.Value <= RealLengths.PlannedOf(Run, Simulated) + SecondsToResume;
+        }
+    }
 
     /// <summary>The symptom that an outage of its stage is.</summary>
     public SymptomKind Kind => Stage switch

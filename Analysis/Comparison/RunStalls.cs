@@ -14,6 +14,9 @@ internal static class RunStalls
     /// are common after a few timeouts.</summary>
     public static readonly SimDuration ShortestHalt = DivergenceWindow.FollowUp.Times(1, 2);
 
+    /// <summary>Answers tell only longer stalls.</summary>
+    public static readonly SimDuration ShortestTold = SimDuration.FromSeconds(10);
+
     private static readonly ConditionalWeakTable<Measurement, RunStall[]> Lists = [];
 
     /// <summary>A run's stalls, in the order in which they began.</summary>
@@ -29,6 +32,12 @@ internal static class RunStalls
     public static RunStall? HaltOf(Measurement run) => Of(run).Where(one => one.IsHalt).MaxBy(one =>
         (CensorsMetrics(one), EndsRun(one), one.OwnDisruption?.WasDiagnosed is true, one.OwnDisruption?.Held,
             one.Simulated.Length));
+
+    /// <summary>The longest planned pause, or the longest other stall that is no part of a halt; null for none.
+    /// </summary>
+    public static RunStall? Longest(Measurement run, bool isPlanned) => Of(run)
+        .Where(one => one.Length.Seconds.Value > ShortestTold.TotalSeconds && one.IsPlanned == isPlanned)
+        .Where(IsOfItsOwn).MaxBy(one => one.Length.Seconds.Value);
 
     /// <summary>Whether a run halted. A run of which only the metrics are known has no stalls to ask.</summary>
     public static bool HasHalt(Measurement run)
@@ -49,6 +58,23 @@ internal static class RunStalls
     public static bool EndsRun(RunStall stall) => CensorsMetrics(stall)
         || (stall is { IsOpen: true, Stage: StalledStage.Finalization, Run.Upgrade: not null }
             && stall.Simulated.From is not null && stall.Simulated.Length > ShortestHalt);
+
+    /// <summary>Whether a stall is more than the effect of another, and made somebody wait.</summary>
+    private static bool IsOfItsOwn(RunStall stall)
+    {
+        if (stall.IsHalt || stall.Follows is not null) return false;
+        if (stall.IsOutage) return true;
+        // A long obstacle to collection stalled nothing unless transactions waited, and other access nodes may serve.
+        if (stall.Stage is StalledStage.Collection)
+        {
+            return stall.IsInHealth || (stall.Length.Seconds.Value < RunStall.Minute
+                && stall.Cause?.Cause is not StallCause.UnavailableAccessNodes);
+        }
+
+        // The record has the cause of a stall under one stage, and the others only share it.
+        return stall.OwnDisruption is not null
+            || !Of(stall.Run).Any(other => other.CanHalt && other.OwnDisruption is not null && other.Overlaps(stall));
+    }
 
     private static RunStall[] Judged(Measurement run)
     {

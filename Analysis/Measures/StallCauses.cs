@@ -55,9 +55,10 @@ internal static class StallCauses
     public static bool Has(this StallCause cause, CauseTrait trait) => cause.Row().Traits.HasFlag(trait);
 
     /// <summary>The row of an obstacle's cause, with its block, chunk or epoch in the reason.</summary>
-    public static CauseRow Row(this Blocker found)
+    /// <param name="isGeneral">Whether to leave those out, as the reason stands for several runs.</param>
+    public static CauseRow Row(this Blocker found, bool isGeneral = false)
     {
-        CauseRow row = RowOfCause(found);
+        CauseRow row = RowOfCause(found, isGeneral);
         if (row.Traits.HasFlag(CauseTrait.Residual)) return WithFaults(row, found.Faults);
         // A refusal or two differing results keep a block unsealed, whichever other nodes crash.
         bool isFromCrashes = !row.Traits.HasFlag(CauseTrait.BlocksSeal)
@@ -73,10 +74,11 @@ internal static class StallCauses
         return row with { Name = $"{row.Name} with {names}", Reason = $"{row.Reason} in a network with {names}" };
     }
 
-    private static CauseRow RowOfCause(Blocker found)
+    private static CauseRow RowOfCause(Blocker found, bool isGeneral)
     {
-        string block = Invariant($"block {found.Height}");
-        string chunk = Invariant($"chunk {found.Index} of {block}"), cluster = Invariant($"cluster {found.Index}");
+        string block = isGeneral ? "a block" : Invariant($"block {found.Height}");
+        string chunk = isGeneral ? "a chunk" : Invariant($"chunk {found.Index} of {block}");
+        string cluster = isGeneral ? "a cluster" : Invariant($"cluster {found.Index}");
         return found.Cause switch
         {
             StallCause.NotIdentified => new("cause not identified", null, CauseTrait.Residual),
@@ -118,8 +120,8 @@ internal static class StallCauses
             StallCause.MissingBeaconKeys => new("missing beacon keys", "too few nodes had a random beacon key"),
             StallCause.UnavailableLeaders => new("unavailable leaders", "leaders were unavailable",
                 CauseTrait.Vague | CauseTrait.Accumulates | CauseTrait.LacksLeaders),
-            StallCause.TimeoutBackOff => new("timeout back-off", "leaders were unavailable and "
-                + Invariant($"the timeout backed off to {found.Timeout.TotalSeconds:0.#} s"),
+            StallCause.TimeoutBackOff => new("timeout back-off", "leaders were unavailable and the timeout backed off"
+                + (isGeneral ? "" : Invariant($" to {found.Timeout.TotalSeconds:0.#} s")),
                 CauseTrait.LacksLeaders),
             StallCause.ShortTimeout => new("a timeout that is too short", "the timeout was too short for a view"),
             StallCause.Repair => new("a repair", "a repair stopped nodes that were working", CauseTrait.LacksNodes),

@@ -146,6 +146,9 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     internal bool IsEqual => AreTwins || Verdict is Claim.Equivalent
         || (Verdict is Claim.Identical && !(IsOfWindow && (Difference!.Low < -Margin || Difference.High > Margin)));
 
+    /// <summary>Whether there are several pairs, and all differ in the same direction.</summary>
+    internal bool IsUnanimous => Pairs > 1 && Math.Max(Higher, Lower) == Pairs;
+
     internal bool IsSignificant => Verdict is Claim.Better or Claim.Worse or Claim.Differs;
 
     /// <summary>

@@ -32,8 +32,11 @@ public sealed record ScenarioResult
     /// <summary>The Answer as the reports print it, with one fact per line. Its wording may change.</summary>
     public string Answer { get; init; } = "";
 
-    /// <summary>Whether the Answer tells the story of the only run, which the result does not hold.</summary>
-    internal bool TellsStory { get; init; }
+    /// <summary>Whether a study's <see cref="PrimaryMetrics"/> are only its defaults.</summary>
+    internal bool HasStudyDefaults { get; init; }
+
+    /// <summary>Whether the scenario has <c>decides</c> or <c>limits</c>.</summary>
+    internal bool NamesMetric => PrimaryMetrics.Count > 0 && !HasStudyDefaults;
 
     /// <summary>Every sentence of the summary, with its topic and rank.</summary>
     [JsonInclude]

@@ -4,17 +4,18 @@ namespace FlowSim.Analysis.Report;
 /// <param name="Question">The scenario's name and question.</param>
 /// <param name="Errors">Why the answer must not be used.</param>
 /// <param name="Answer">Its <see cref="AnswerLines"/>.</param>
-/// <param name="Results">Null without values.</param>
-/// <param name="Problems">Without any, it has only a caption that says so. Null if there are no runs either.</param>
+/// <param name="Results">Null without values, or if the outcomes answer the question.</param>
+/// <param name="Problems">"What happened". With nothing to list, it has only a caption; without runs, it is null.
+/// </param>
 /// <param name="Next">Commands.</param>
 internal sealed record AnswerParts(string Question, IReadOnlyList<string> Errors, IReadOnlyList<string> Answer,
     KeyTable? Results, KeyTable? Problems, IReadOnlyList<LabelledLine> Assumptions, IReadOnlyList<LabelledLine> Next)
 {
-    /// <summary>The expectations and limits, labelled with their verdicts. They follow Problems.</summary>
+    /// <summary>The expectations and limits, labelled with their verdicts. They follow the tables.</summary>
     public IReadOnlyList<LabelledLine> Bounds { get; init; } = [];
 
     /// <summary>The sets' descriptions. They precede Results.</summary>
-    public IReadOnlyList<LabelledLine> Sets => Results?.Sets ?? [];
+    public IReadOnlyList<LabelledLine> Sets { get; init; } = [];
 
     /// <summary>The lines of the Answer that a <see cref="Screen"/> ends with.</summary>
     public IReadOnlyList<string> Decision { get; init; } = [];

@@ -11,6 +11,9 @@ internal enum ClaimPlace : byte
     /// <summary>A failure that precedes the conclusion.</summary>
     Alarm,
 
+    /// <summary>What happened, if the scenario names no metric.</summary>
+    Outcome,
+
     /// <summary>The conclusion, and what must not be parted from it.</summary>
     Conclusion,
 
@@ -20,6 +23,9 @@ internal enum ClaimPlace : byte
     Assumptions,
 
     Details,
+
+    /// <summary>Only result.json has it.</summary>
+    Data,
 }
 
 /// <summary>One or a few sentences of an answer, with their figures. No topic can change those of another.</summary>
@@ -54,6 +60,9 @@ internal sealed record AnswerClaim(Topic Topic, ClaimRank Rank, Prose Content)
 internal sealed record Claims(Topic Topic)
 {
     public IReadOnlyList<AnswerClaim> All { get; private init; } = [];
+
+    /// <summary>Finished claims, which may have other topics.</summary>
+    public IEnumerable<AnswerClaim> Prepended { init => All = [.. value, .. All]; }
 
     /// <summary>The topic's own conclusion; null for none. Unless the topic leads, it becomes a detail.</summary>
     public Prose? Conclusion { init => All = With(ClaimRank.Conclusion, [value]); }
@@ -99,12 +108,21 @@ internal sealed record Claims(Topic Topic)
     /// <summary>What speaks against the leaders, in short.</summary>
     public Prose? Outline { init => All = With(ClaimRank.Outline, [value]); }
 
+    /// <summary>Assumptions that the file states itself, which only the details repeat.</summary>
+    public IEnumerable<(string Label, Prose? Text)> Stated
+    {
+        init => All = Assuming(ClaimRank.Caveat, value, ClaimPlace.Details);
+    }
+
     public IEnumerable<Prose?> Drawbacks { init => All = With(ClaimRank.Drawback, value); }
 
     public IEnumerable<Prose?> Notes { init => All = With(ClaimRank.Note, value); }
 
     /// <summary>Whether its conclusion answers the scenario's question, if no earlier topic's does.</summary>
     public bool MayLead { get; init; } = true;
+
+    /// <summary>Whether it says that something did not happen, which few seeds cannot show.</summary>
+    public bool CallsAbsent { get; init; }
 
     /// <summary>The sets that the conclusion speaks well of.</summary>
     public IReadOnlyList<string> Favoured { get; init; } = [];
@@ -142,10 +160,11 @@ internal sealed record Claims(Topic Topic)
             .Select(claim => claim with { Place = place ?? claim.Place }),
     ];
 
-    private AnswerClaim[] Assuming(ClaimRank rank, IEnumerable<(string Label, Prose? Text)> rows) =>
+    private AnswerClaim[] Assuming(
+        ClaimRank rank, IEnumerable<(string Label, Prose? Text)> rows, ClaimPlace place = ClaimPlace.Assumptions) =>
     [
         .. All,
         .. rows.Where(row => row.Text is not null).Select(row =>
-            new AnswerClaim(Topic, rank, row.Text!) { Place = ClaimPlace.Assumptions, Label = row.Label }),
+            new AnswerClaim(Topic, rank, row.Text!) { Place = place, Label = row.Label }),
     ];
 }

@@ -8,19 +8,20 @@ internal static class Composer
     /// <summary>Composes a statement. Of the topics that may lead, the first with a conclusion gives that, and the
     /// first with a table gives the key table.</summary>
     /// <param name="result">The result, with the labels of its arms.</param>
-    public static Statement Of(ScenarioResult result, IEnumerable<Claims?> topics, bool isShort)
+    public static Statement Of(ScenarioResult result, IEnumerable<Claims?> topics, Diagnostic[] diagnostics)
     {
         Claims[] all = [.. topics.OfType<Claims>().OrderBy(one => (!Leads(one), one.Topic))];
         Claims? lead = all.FirstOrDefault(Leads);
-        Diagnostic[] diagnostics = FindingCatalogue.Of(result, isShort);
-        AnswerClaim[] problems = [.. GravestProblems.Of(result, diagnostics, lead)];
+        bool tellsOutcomes = OutcomeAnswer.Applies(result);
+        AnswerClaim[] problems = tellsOutcomes ? [] : [.. GravestProblems.Of(result, diagnostics, lead)];
         return new Statement("")
         {
             Claims =
             [
                 .. SymptomClaims.Leading(result, diagnostics, lead?.Favoured ?? []),
-                .. all.SelectMany(topic => Ranked(topic, lead), Unrepeated).Concat(problems)
+                .. all.SelectMany(topic => Ranked(topic, lead), Unrepeated).Concat(problems).Select(Needed)
                     .OrderBy(claim => claim.Rank).DistinctBy(claim => (claim.Sentence, ConditionOf(claim))),
+                .. SymptomClaims.Untold(result, diagnostics, tellsOutcomes),
             ],
             Size = all.Select(one => one.Size).FirstOrDefault(size => size is not null) ?? "",
             Key = all.Where(one => one.MayLead && one.Tables.Count > 0).MinBy(one => one.Topic)?.Key,
@@ -31,7 +32,13 @@ internal static class Composer
         };
 
         AnswerClaim Unrepeated(Claims topic, AnswerClaim claim) => claim.Place is ClaimPlace.Answer
-            && problems.Any(one => one.Place is not ClaimPlace.Details && one.Code! == topic.Finding)
+            && topic.Finding is { } code && problems.Any(one => one.Place is not ClaimPlace.Details && one.Code == code)
+                ? claim with { Place = ClaimPlace.Details }
+                : claim;
+
+        // Advice on the seeds that a verdict needs has another rank, and stays.
+        AnswerClaim Needed(AnswerClaim claim) =>
+            claim is { Rank: ClaimRank.Caveat, Label: ContrastText.Seeds } && !all.Any(topic => topic.CallsAbsent)
                 ? claim with { Place = ClaimPlace.Details }
                 : claim;
 
@@ -46,14 +53,17 @@ internal static class Composer
         IEnumerable<LabelledLine> assumptions = statement.Claims.Where(claim => claim.Place is ClaimPlace.Assumptions)
             .OrderBy(claim => claim.Topic is not Topic.Model).GroupBy(claim => claim.Label!)
             .Select(row => new LabelledLine(row.Key, Paragraph(row)));
-        (ScenarioResult counted, Diagnostic[] findings) = ProblemScopes.Of(result, statement.Diagnostics);
+        Outcomes outcomes = new(result, statement.Diagnostics);
+        OutcomeAnswer? told = OutcomeAnswer.Applies(result) ? new(outcomes) : null;
         KeyTable? results = KeyLegend.AddedTo(ResultsTable.Of(result, statement, new SetDescriptions(source)));
+
+        // The details have the blocks. The timeline of a single run stays.
+        bool hasResults = told is null or { ComparesMetrics: true } || statement.Context.Story is not null;
         return new AnswerParts(statement.Title,
             [.. statement.Diagnostics.Where(one => one.Severity is FindingSeverity.Error).Select(one => one.Line)],
-            LinesOf(statement), results,
-            new ProblemsTable(counted, findings, new CountsInResults(result, results)).Table(),
-            [.. assumptions], [.. NextSteps.Of(result, statement)])
-        { Bounds = [.. BoundLines.Of(result)], Decision = DecisionOf(statement) };
+            LinesOf(statement), hasResults ? results : null, new OutcomeTable(outcomes, told is not null).Table(),
+            [.. assumptions], [.. NextSteps.Of(result, statement, told)])
+        { Sets = results?.Sets ?? [], Bounds = [.. BoundLines.Of(result)], Decision = DecisionOf(statement) };
     }
 
     /// <summary>The Answer: the leading topic's lines with its drawbacks, then the problems, and then the rest.
@@ -80,8 +90,9 @@ internal static class Composer
     {
         ScenarioResult result = new ArmLabels(statement.Source ?? ResultText.Frame([])).Labelled();
         ILookup<bool, string> isNote = statement.Claims
-            .Where(claim => claim is { Place: ClaimPlace.Details, Rank: not ClaimRank.Symptom })
-            .ToLookup(claim => claim.Rank >= ClaimRank.Drawback, claim => AnswerLines.InOneLine(claim.Sentence));
+            .Where(claim => claim.Place is ClaimPlace.Details)
+            .ToLookup(claim => claim.Rank >= ClaimRank.Caveat, claim =>
+                (claim.Label is null ? "" : $"{claim.Label}: ") + AnswerLines.InOneLine(claim.Sentence));
         return new AnswerDetails([.. isNote[false].Prepend(statement.Size).Where(text => text.Length > 0)],
             [.. statement.Tables.Where(table => table is { Blocks: [], Rows: [_, ..] })
                 .Select(table => table with { Notes = [] })],

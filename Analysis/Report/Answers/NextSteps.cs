@@ -7,7 +7,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The commands that follow an answer.</summary>
 internal static class NextSteps
 {
-    public static IEnumerable<LabelledLine> Of(ScenarioResult result, Statement statement)
+    /// <param name="outcomes">Null if the scenario names a metric.</param>
+    public static IEnumerable<LabelledLine> Of(ScenarioResult result, Statement statement, OutcomeAnswer? outcomes)
     {
         AnswerContext context = statement.Context;
         IEnumerable<ScenarioResult> levels =
@@ -20,6 +21,10 @@ internal static class NextSteps
         if (duration is not null)
         {
             yield return new LabelledLine("lengthen", $"write {duration} in the scenario");
+        }
+        else if (outcomes is not null)
+        {
+            if (outcomes.Differing is { } metric) yield return new("verdict", $"write 'decides: [{metric}]' in the scenario");
         }
         else if (levels.Append(result).Select(Forecast).MaxBy(one => one?.Seeds ?? (one is null ? -1 : 0)) is { } open)
         {

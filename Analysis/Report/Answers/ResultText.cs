@@ -14,8 +14,9 @@ public static class ResultText
         result = result.Shown;
         ArmLabels labels = new(result);
         ScenarioResult labelled = labels.Labelled();
+        Diagnostic[] findings = FindingCatalogue.Of(labelled, isShort);
         Statement statement =
-            Composer.Of(labelled, TopicCatalogue.Of(labelled, labels.Marked() ?? labelled), isShort);
+            Composer.Of(labelled, TopicCatalogue.Of(labelled, labels.Marked() ?? labelled, findings), findings);
         SetDescriptions sets = new(result);
         return statement with
         {
@@ -28,22 +29,16 @@ public static class ResultText
 
     /// <summary>The summary that the terminal, Markdown and the HTML report print.</summary>
     internal static Statement Of(ScenarioResult result, AnswerContext context) =>
-        StoryAnswer.Of(Of(result, isShort: false) with { Context = context });
+        Of(result, isShort: false) with { Context = context };
 
     /// <summary>A copy of the result with its conclusion, findings and qualifiers filled in.</summary>
-    public static ScenarioResult WithAnswer(ScenarioResult result) =>
-        result.TellsStory ? result : WithAnswer(result, story: null);
-
-    /// <param name="story">That of the only run, if the reports tell it.</param>
-    internal static ScenarioResult WithAnswer(ScenarioResult result, RunStory? story)
+    public static ScenarioResult WithAnswer(ScenarioResult result)
     {
         (Statement statement, ArmLabels labels) = (Of(result), new(result));
         IEnumerable<AnswerClaim> claims = RankedSweep.AddedTo(statement.Claims, result);
-        Statement printed = StoryAnswer.Of(statement with { Context = new AnswerContext { Story = story } });
         return Qualification.Applied(result) with
         {
-            Answer = string.Join('\n', Composer.LinesOf(printed)),
-            TellsStory = story is not null,
+            Answer = string.Join('\n', Composer.LinesOf(statement)),
             Claims = [.. claims.Select(one => new ResultClaim(one.Topic, one.Rank, one.Sentence)
             {
                 Sets = [.. one.Sets.Select(labels.SetOf)!],
@@ -68,7 +63,7 @@ public static class ResultText
     {
         Statement statement = Of(result);
         return string.Concat(ProblemRows.InOrder(statement.Diagnostics).Select(one => $"{one.Code}; "))
-            + statement.Conclusion;
+            + (OutcomeAnswer.Applies(result.Shown) ? statement.At(ClaimRank.Conclusion)[0] : statement.Conclusion);
     }
 
     /// <summary>

@@ -10,7 +10,7 @@ internal static class TopicCatalogue
     /// <param name="result">The result, with the labels of its arms.</param>
     /// <param name="marked">The same with a mark on each set that flow-go lacks. A conclusion names sets by these, as
     /// it may be quoted alone.</param>
-    public static Claims?[] Of(ScenarioResult result, ScenarioResult marked)
+    public static Claims?[] Of(ScenarioResult result, ScenarioResult marked, Diagnostic[] findings)
     {
         if (result is { PlannedRuns: 0, Sensitivity.Inputs: not null }) return [InputStatement.Of(result)];
         if (result.Runs == 0) return [new(Topic.Study) { Conclusion = "No run has a result." }];
@@ -19,7 +19,9 @@ internal static class TopicCatalogue
         ScenarioResult? own = result.Subject is AnswerSubject.Metrics ? result.Lowest?.VersusOwn : null;
         Claims study = own is null ? Study(result, marked)
             : Study(own, new ArmLabels(own).Marked() ?? own) with { Tables = [ResultBlocks.Details(result)] };
-        bool isRanked = study is { Favoured.Count: > 0, Key: null } && LatencySubject.DescribesSets(result);
+        if (OutcomeAnswer.Applies(result)) study = new OutcomeAnswer(new Outcomes(result, findings)).AddedTo(study);
+        bool isRanked = study is { Favoured.Count: > 0, Key: null } && LatencySubject.DescribesSets(result)
+            && result.Subject is not AnswerSubject.Liveness;
         if (isRanked || study.Has(ClaimRank.Drawback))
             study = study with { Outline = new DrawbackSummary(own ?? result).Text() };
         return
@@ -40,12 +42,11 @@ internal static class TopicCatalogue
             InputStatement.Of(result),
             EstimateText.Of(result),
             IsOfArms(result) ? null : DivergenceAnswer.Of(result),
-            HeldRolloutText.Describe(result),
             RollbackText.Of(result),
             new(Topic.Divergence) { Values = RecoveryText.Values(result) },
             ReasonText.Describe(result),
             ExposureText.Of(result),
-            LossClaims.For(result),
+            LossClaims.For(result, findings),
             StageBudget.Of(result),
             PeriodClaims.Of(result),
             ExpectationText.Of(result),
@@ -60,9 +61,13 @@ internal static class TopicCatalogue
     {
         if (IsOfArms(result)) return new ArmText(result).Of(marked);
 
-        // Without a primary metric, such a scenario asks nothing of the other metrics.
-        if (result.Subject.IsOfUpgrade() && result.Scoreboard.Count == 0)
-            return new Claims(Topic.Study) { Tables = MetricTables(result), MayLead = false };
+        // Without a primary metric, the metrics are only evidence.
+        if (OutcomeAnswer.Applies(result) || (result.Subject.IsOfUpgrade() && result.Scoreboard.Count == 0))
+        {
+            return new Claims(Topic.Study)
+            { Tables = MetricTables(result), Favoured = LivenessText.Favoured(result), MayLead = false };
+        }
+
         return result.Subject switch
         {
             AnswerSubject.RareCause => RareCauseText.Of(result.RareCause!),

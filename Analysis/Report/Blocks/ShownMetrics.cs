@@ -9,7 +9,7 @@ internal static class ShownMetrics
     /// <summary>Without <c>decides</c>, latencies fill Results up to so many metrics.</summary>
     private const int FewestUndecided = 2;
 
-    private static readonly string[] BlockFinality = [ArrivalObserver.FinalP50.Name, ArrivalObserver.FinalP99.Name];
+    public static readonly string[] BlockFinality = [ArrivalObserver.FinalP50.Name, ArrivalObserver.FinalP99.Name];
 
     private static readonly string[] UsualInUpgrades =
         [WindowMetrics.Diverged.Name, WindowMetrics.Halted.Name, WindowMetrics.Paused.Name, WindowMetrics.Actions.Name];
@@ -21,7 +21,8 @@ internal static class ShownMetrics
     /// <summary>Those that answer the scenario's question.</summary>
     public static string[] Asked(ScenarioResult result) => result.Subject switch
     {
-        AnswerSubject.Price => UpgradeImpactText.Metrics(result),
+        // Clients' waits show the cost of a restart, which a block's finality may miss.
+        AnswerSubject.Price => [.. OfPrice(result).Except(BlockFinality)],
         AnswerSubject.Impact when result.IsDisturbed => LatencySubject.OfImpact(result),
         var subject when subject.IsOfUpgrade() => OfUpgrade(result),
         _ => OfSets(result),
@@ -56,6 +57,13 @@ internal static class ShownMetrics
             metrics.AddRange([ExposureMetrics.Starts.Name, ExposureMetrics.Risk.Metric.Name]);
         return [.. metrics.DistinctBy(metric => ExposureFigures.Shown(result, metric))];
     }
+
+    /// <summary>What some set has measured of the price of an upgrade in which no node can diverge.</summary>
+    public static string[] OfPrice(ScenarioResult result) =>
+    [
+        .. BlockFinality.Concat([WindowMetrics.Paused.Name, WindowMetrics.Actions.Name])
+            .Where(metric => result.Sets.Any(set => result.Find(metric, set)?.Estimate is not null)),
+    ];
 
     public static bool IsOfNodes(string metric) =>
         metric == WindowMetrics.Diverged.Name || metric == ExposureMetrics.Diverged.Name;

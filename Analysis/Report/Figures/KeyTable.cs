@@ -54,7 +54,7 @@ internal sealed record KeyRow(string Label)
     public bool IsPart { get; init; }
 }
 
-/// <summary>The Results or the Problems of an answer, independent of any layout.</summary>
+/// <summary>Results or "What happened", independent of any layout.</summary>
 /// <param name="Caption">What the cells are. It follows the part's heading and a comma, and may be empty.</param>
 /// <param name="Notes">The legend, and what the table leaves out.</param>
 internal sealed record KeyTable(
@@ -74,9 +74,6 @@ internal sealed record KeyTable(
 
     /// <summary>What the part is called instead of its usual name; null for that.</summary>
     public string? Title { get; init; }
-
-    /// <summary>For each count that Problems leaves to Results, one of its runs.</summary>
-    public IReadOnlyList<RunKey> RunsInResults { get; init; } = [];
 
     /// <summary>The part's name with the caption. Scripts take <c>Results: </c> for the line on the results folder.
     /// </summary>

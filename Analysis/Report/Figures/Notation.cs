@@ -75,6 +75,8 @@ internal sealed record Notation(string Unit, Func<double, string> Magnitude)
     });
 
     /// <summary>A share with at most one decimal.</summary>
+    public static readonly Notation Count = new("", count => Invariant($"{count:N0}"));
+
     public static readonly Notation Tenths = new("%", share => Invariant($"{100 * share:0.#}"));
 
     public static readonly Notation Seconds = new(" s", seconds => Invariant($"{seconds:0}"));

@@ -26,6 +26,10 @@ internal static class Strings
         return $"{Prose.Join(", ", all[..^1])} {word} {all[^1]}";
     }
 
+    /// <summary>Joins clauses, with a comma before the last of three or more.</summary>
+    public static string Listed(IReadOnlyList<string> clauses) =>
+        clauses.Count > 2 ? $"{string.Join(", ", clauses.SkipLast(1))}, and {clauses[^1]}" : Joined(clauses, "and");
+
     /// <summary>Joins the names of sets. Of a large sweep's, it names the first ten and counts the rest.</summary>
     public static string Capped(IEnumerable<string> names, string word) => names.ToArray() is { Length: > 30 } all
         ? Joined([.. all[..10], Invariant($"{all.Length - 10} more")], word)

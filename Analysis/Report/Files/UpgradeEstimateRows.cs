@@ -86,7 +86,7 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
     {
         Measurement[] runs = [.. sample.Runs.Where(run => run[WindowMetrics.FinalizationStall.Name] is not null)];
         if (runs is []) yield break;
-        LivenessRow seen = new(sample.Scope.Set!, runs, []);
+        LivenessRow seen = new(sample.Scope.Set!, runs);
         Figure longest = Figure.Longest(seen.Stalls is [] ? runs.Select(LivenessRow.StallOf) : seen.Stalls);
         yield return Extreme(WindowMetrics.FinalizationStall, "max", longest.Value, longest.Bound);
         yield return WithAny(WindowMetrics.FinalizationStall, seen.Stalls.Length);

@@ -51,6 +51,15 @@ internal static class AffectedRuns
         return $" Causes: {string.Join(", ", causes.Select(one => $"{one.Name} ({Count(one.Runs.Length, "run")})"))}.";
     }
 
+    /// <summary>What held up most of the affected runs, after a comma; null if that is not known.</summary>
+    public static string? Because(FindingRule rule, Occurrence[] some)
+    {
+        string?[] reasons = [.. some.SelectMany(one => Obstacles(rule, one))
+            .GroupBy(found => CauseText.InGeneral(found.Obstacle)).OrderByDescending(same => same.Count())
+            .Select(same => same.Key)];
+        return reasons is [{ } commonest, _, ..] ? $", mostly{commonest[1..]}" : reasons.FirstOrDefault();
+    }
+
     /// <summary>The runs that have each cause, the most frequent first.</summary>
     public static (string Name, RunKey[] Runs)[] ByCause(FindingRule rule, IEnumerable<Occurrence> all) =>
     [

@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 
@@ -20,6 +21,9 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
 
     /// <summary>Whether it is a symptom that only follows from halts, or follows from another finding.</summary>
     public bool IsConsequence { get; init; }
+
+    /// <summary>Whether graver symptoms explain it, even if they ended.</summary>
+    public bool IsExplained { get; init; }
 
     /// <summary>Whether it is a symptom that only diverged nodes have.</summary>
     public bool FollowsDivergence { get; init; }
@@ -43,6 +47,9 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     /// <summary>The size of the finding in the affected runs, such as their longest stall; null if it has none.
     /// </summary>
     public Figure? Size { get; init; }
+
+    /// <summary>The longest stall of its runs, in an outcome on stalls.</summary>
+    public RunStall? Longest { get; init; }
 
     /// <summary>The affected runs, which <see cref="AffectedRuns"/> fills in.</summary>
     public IReadOnlyList<Measurement> Runs { get; init; } = [];
@@ -105,7 +112,7 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, Prose C
     /// <inheritdoc cref="Occurrence.IsLate"/>
     public bool IsLate => Occurrences.Any(one => one.IsLate);
 
-    /// <summary>Whether Problems counts its runs. Otherwise its sentence is its row.</summary>
+    /// <summary>Whether "What happened" counts its runs. Otherwise its sentence is its row.</summary>
     public bool CountsRuns => Occurrences.Count > 0 && Rule.Label is not null
         && Occurrences.All(one => one is { Scope.Set: not null, Evidence: { Runs: > 0, OfRuns: > 0 } });
 
@@ -130,7 +137,7 @@ internal sealed record Diagnostic(string Code, FindingSeverity Severity, Prose C
     /// <summary>The same finding, for some of its occurrences.</summary>
     public Diagnostic Of(Occurrence[] some, ScenarioResult result, bool isShort) => Of(Rule, some, result, isShort);
 
-    /// <summary>A line for each set and condition in which Problems counts it.</summary>
+    /// <summary>A line for each set and condition in which "What happened" counts it.</summary>
     public IEnumerable<string> LinesByScope(ScenarioResult result) => Occurrences.Where(_ => CountsRuns)
         .GroupBy(one => one.Scope).Select(same => Of([.. same], result, isShort: false).Line);
 

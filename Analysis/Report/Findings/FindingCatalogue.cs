@@ -8,6 +8,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Every kind of finding, most severe first. A new kind needs a row here and a detector.</summary>
 public static class FindingCatalogue
 {
+    internal const string MissedExpectation = "missed-expectation";
+
     public static readonly IReadOnlyList<FindingRule> All =
     [
         new("internal-error", "FlowSim failed", Error, ProblemFindings.Of(ProblemKind.InternalError),
@@ -35,7 +37,7 @@ public static class FindingCatalogue
             + "outage in seconds as `value`.")
         {
             Concern = Concern.Halt, Rank = OutcomeRank.Halt, Mention = Mention.Always, Tally = Tally.Halts,
-            Clause = HaltFindings.Halted, KindOf = HaltFindings.Ending, HasDetail = true,
+            Clause = HaltFindings.Halted, KindOf = HaltFindings.Ending, HasDetail = true, Absence = "no run halted",
             IsIn = Harm.Halt.IsIn, CauseIn = run => RunStalls.HaltOf(run)?.Cause, Remarks = HaltFindings.Remarks,
         },
         new(Harm.IncorrectSeal.Code, "An incorrect result was sealed", Critical,
@@ -52,7 +54,7 @@ public static class FindingCatalogue
             + "`-to-the-end`, the run ended first, but does not count as halted.")
         {
             Concern = Concern.Halt, Rank = OutcomeRank.Stall, Clause = HaltFindings.Stalled,
-            KindOf = one => one.Evidence.Cause,
+            KindOf = one => one.Evidence.Cause, IsRetold = _ => true,
         },
         new(Harm.CollectionOutage.Code, "Collection stalled", Critical, HarmFindings.CollectionOutages,
             text => text.InRuns("Collection stalled while transactions waited"),
@@ -60,7 +62,7 @@ public static class FindingCatalogue
             + "longest outage in real seconds, and `cause` is `resumed` or `to-the-end`.")
         {
             Concern = Concern.Halt, Rank = OutcomeRank.Stall, Clause = HarmFindings.CollectionStalled,
-            KindOf = one => one.Evidence.Cause,
+            KindOf = one => one.Evidence.Cause, IsRetold = _ => true,
         },
         new("crash-loop", "Nodes crashed repeatedly", Critical,
             SymptomFindings.Of(SymptomKind.CrashLoop), SymptomFindings.SayCrashLoops,
@@ -113,10 +115,10 @@ public static class FindingCatalogue
             "Operators are [late](../divergence-study.md#late-operators), and one (the `cause`) has so much "
             + "consensus weight that the others have no quorum. `value` is the chance that a seed draws such an "
             + "operator, and `runs` counts the runs that did."),
-        new("missed-expectation", "An expectation was not met", Warning,
+        new(MissedExpectation, "An expectation was not met", Warning,
             ProblemFindings.MissedExpectations, text => text.Each(),
             "A `metric` was outside the scenario's [`expect` bounds](../statistics.md#bounds), or could not be "
-            + "judged. `value` is its worst value, or with `than` its paired change.") { Mention = Mention.Always },
+            + "judged. `value` is its worst value, or with `than` its paired change."),
         new("early-end", "The run ended too early", Warning, UnfinishedFindings.Of, UnfinishedFindings.Say,
             "A run used up its epochs before its `duration` (`cause` is `epochs-used-up`), or ended before a fault "
             + "began (`fault-not-reached`). Runs without the fault are not compared with runs that had it. Two more "
@@ -148,11 +150,14 @@ public static class FindingCatalogue
             SymptomFindings.SayUnsealed,
             "Over 10% of a run's transactions were refused or not sealed within 2 min, or over 10% of those of any 2 "
             + "min, and at least ten, were refused or lost. `value` is the largest share of a whole run.")
-        { Rank = OutcomeRank.Losses, Clause = SymptomFindings.Unsealed },
+        { Rank = OutcomeRank.Losses, Clause = SymptomFindings.Unsealed, IsRetold = LossFindings.HasNoLateSeals },
         new(DropFindings.Code, "Transactions were dropped", Warning, DropFindings.Of, DropFindings.Say,
             "[Full pools](../load.md#lost-transactions) dropped transactions. `value` is the largest share. "
             + "`lost-transactions` includes them.")
-        { Rank = OutcomeRank.Losses, Mention = Mention.IfGravest, Clause = DropFindings.Dropped },
+        {
+            Rank = OutcomeRank.Losses, Mention = Mention.IfGravest, Clause = DropFindings.Dropped,
+            IsRetold = one => one.Runs.All(LossText.HasLoss),
+        },
         new("overload", "A stage was overloaded", Warning, OverloadFindings.Of, OverloadFindings.Say,
             "A stage of the transaction pipeline [cannot keep up](../load.md#overload). `metric` names the stage, and "
             + "`value` is its median load as a multiple of capacity. Without `causes`, only a growing latency shows "
@@ -175,6 +180,7 @@ public static class FindingCatalogue
         {
             // It always follows a missed deadline, so its cause needs no row.
             Rank = OutcomeRank.FailedPlan, Tally = Tally.Fallbacks, ListsCauses = false,
+            Ending = SymptomFindings.EndOfFallback,
             IsIn = run => run is { ForkedSince: null, Divergence.FallbackAt: not null },
             CauseIn = run => Symptoms.Of(run).FirstOrDefault(one => one.Kind is SymptomKind.EpochFallback)?.Cause,
         },
@@ -199,12 +205,12 @@ public static class FindingCatalogue
             SymptomFindings.Of(SymptomKind.StuckNodes, UpgradeFindings.StuckNodes),
             text => text.InRuns("Nodes got stuck for good"),
             "A node stopped working and never recovered, although the network was live.")
-        { Rank = OutcomeRank.LostNodes },
+        { Rank = OutcomeRank.LostNodes, Reason = CrashText.WhyStuck },
         new("nodes-behind", "Nodes fell behind and did not catch up", Warning,
             SymptomFindings.Of(SymptomKind.NodesBehind),
             text => text.InRuns("Nodes fell behind and did not catch up"),
             "A node ended 100 blocks or more behind, and would not catch up in 5 min. `value` is the largest lag.")
-        { Rank = OutcomeRank.LostNodes },
+        { Rank = OutcomeRank.LostNodes, Absence = "no node was left behind" },
         new(BeaconKeyFindings.Code, "Nodes had no beacon key", Warning, BeaconKeyFindings.Of, BeaconKeyFindings.Say,
             "A DKG succeeded, but left consensus nodes without a random beacon key. With flow-go's default flags, they "
             + "cannot restart in the epoch that follows. `value` is their largest share.")
@@ -225,13 +231,14 @@ public static class FindingCatalogue
             Concern = Concern.Divergence, Rank = OutcomeRank.Divergence, Mention = Mention.IfGravest,
             Remarks = _ => ["To count all divergences, write a longer 'divergence-window', or a study's 'observe'."],
         },
-        new("wrong-rules", "Nodes ran the wrong rules, but none diverged", Warning, UpgradeFindings.WrongRules,
+        new("wrong-rules", "Nodes ran the wrong rules", Warning, UpgradeFindings.WrongRules,
             text => text.InRuns("Nodes processed blocks with the wrong software version",
                 "only chance kept them from diverging"),
             "Nodes processed blocks with the wrong software version, but by chance none diverged.")
         {
             Concern = Concern.Exposure, Rank = OutcomeRank.Divergence,
             IsIn = run => run.Divergence?.Cases.Any(one => one.Exposure is not null) is true,
+            Reason = _ => ", and only chance kept them from diverging",
             Remarks = _ => ["Only chance kept the nodes with the wrong rules from diverging."],
         },
         new("plan-deviation", "The plan was not completed", Warning,
@@ -270,7 +277,9 @@ public static class FindingCatalogue
             "Transactions were [refused or lost](load-rules.md#lost-transactions). `count` is their number over all "
             + "runs, `value` the largest share of a run, and `cause` the commonest reason.")
         {
-            Rank = OutcomeRank.Losses, Clause = some => LossText.Clause(some.SelectMany(one => one.Runs)),
+            Rank = OutcomeRank.Losses, Size = new OutcomeSize("transactions in the worst run", ""),
+            Clause = some => LossText.Amount(some.SelectMany(one => one.Runs)), CanShow = LossFindings.WouldShow,
+            Reason = some => LossText.Reason(some.SelectMany(one => one.Runs)), Absence = "no transaction was lost",
             Remarks = _ => [LossFindings.Gate],
         },
         new("low-headroom", null, Warning, StudyFindings.LowHeadroom, text => text.Each(),
@@ -290,9 +299,11 @@ public static class FindingCatalogue
     /// <summary>A result's findings: one diagnostic per code, most severe first.</summary>
     /// <param name="result">The result, with the labels of its arms.</param>
     /// <param name="isShort">Whether a sentence names only its first few sets.</param>
-    internal static Diagnostic[] Of(ScenarioResult result, bool isShort) =>
+    internal static Diagnostic[] Of(ScenarioResult result, bool isShort) => Detect(All, result, isShort);
+
+    internal static Diagnostic[] Detect(IEnumerable<FindingRule> rules, ScenarioResult result, bool isShort) =>
     [
-        .. from rule in All
+        .. from rule in rules
            let found = rule.Detect(result).Select(one => AffectedRuns.Added(rule, one, result)).ToArray()
            where found.Length > 0
            let diagnostic = Diagnostic.Of(rule, found, result, isShort)

@@ -21,10 +21,13 @@ internal enum OutcomeRank : byte
 public sealed record FindingRule
 {
     internal FindingRule(string code, string? label, FindingSeverity severity,
-        Func<ScenarioResult, IEnumerable<Occurrence>> detect, Func<FindingText, Prose> say, string meaning) =>
+        Func<ScenarioResult, IEnumerable<Occurrence>> detect, Func<FindingText, Prose> say, string meaning)
+    {
         (Code, Label, Severity, Detect, Say, Meaning) = (code, label, severity, detect, say, meaning);
+        Symptom = SymptomKinds.All.FirstOrDefault(row => row.Code == code)?.Kind;
+    }
 
-    /// <summary>The finding's stable identifier.</summary>
+    /// <summary>The finding's stable identifier; empty for an outcome that is no finding.</summary>
     public string Code { get; }
 
     public FindingSeverity Severity { get; }
@@ -47,7 +50,7 @@ public sealed record FindingRule
     internal OutcomeRank? Rank { get; init; }
 
     /// <summary>The gravest kind of symptom that it reports; null for none.</summary>
-    internal SymptomKind? Symptom => SymptomKinds.All.FirstOrDefault(row => row.Code == Code)?.Kind;
+    internal SymptomKind? Symptom { get; }
 
     /// <summary>When the Answer on a metric tells it.</summary>
     internal Mention Mention { get => field is Mention.Never && Symptom is not null ? Mention.IfGravest : field; init; }
@@ -65,6 +68,29 @@ public sealed record FindingRule
     /// <summary>Whether the label of a single occurrence ends with its detail. If null, it does in the only set.
     /// </summary>
     internal bool? HasDetail { get; init; }
+
+    /// <summary>Null unless its occurrences have sizes by which the sets are compared.</summary>
+    internal OutcomeSize? Size { get; init; }
+
+    /// <summary>Why it happened in one set and condition, after a comma. If null, it is what held up most runs.
+    /// </summary>
+    internal Func<Occurrence[], string?>? Reason { get; init; }
+
+    /// <summary>How it ended there, likewise; null for nothing.</summary>
+    internal Func<Occurrence[], string>? Ending { get; init; }
+
+    /// <summary>Says that it did not happen; null if nothing does.</summary>
+    internal string? Absence { get; init; }
+
+    /// <summary>Whether the sentence of another outcome covers an occurrence.</summary>
+    internal Func<Occurrence, bool> IsRetold { get; init; } = _ => false;
+
+    /// <summary>Whether a run would show it. Records before 0.6.0 show only the gravest symptoms.</summary>
+    internal Func<Measurement, bool> CanShow
+    {
+        get => field ?? (run => Symptom is null or <= SymptomKind.Halt || Symptoms.AreStored(run));
+        init;
+    }
 
     /// <summary>What follows from it, or what to do about it.</summary>
     internal Func<Diagnostic, IEnumerable<string>> Remarks { get; init; } = _ => [];
@@ -87,6 +113,11 @@ public sealed record FindingRule
     /// <summary>The occurrences in all sets, if the finding names only some.</summary>
     internal Func<ScenarioResult, IEnumerable<Occurrence>>? InAllSets { get; init; }
 }
+
+/// <summary>How the size of an outcome is shown.</summary>
+/// <param name="Row">The label of a row below the count of runs; null if the size replaces that count.</param>
+/// <param name="Word">What precedes it in a sentence.</param>
+internal sealed record OutcomeSize(string? Row, string Word);
 
 /// <summary>When the Answer on a metric tells a kind of finding.</summary>
 internal enum Mention : byte

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 
@@ -10,13 +11,17 @@ internal static class LossFindings
 
     public const string Gate = "A bound on losses needs both tx-refused and tx-lost.";
 
-    public static IEnumerable<Occurrence> Detect(ScenarioResult result)
-    {
-        ScopedRuns[] losing = [.. result.Samples.Where(sample => sample.Runs.Any(LossText.HasLoss))];
-        bool isShared = losing.DistinctBy(sample => sample.Scope.Set).Count() == result.Sets.Count
-            && !result.Sets.Any(set => result.LosesMore(set));
-        return losing.Select(sample => InSample(sample, isShared));
-    }
+    public static IEnumerable<Occurrence> Detect(ScenarioResult result) =>
+        result.Samples.Where(sample => sample.Runs.Any(LossText.HasLoss)).Select(InSample);
+
+    /// <summary>Compression shortens the pauses in which transactions expire. In a stall that outlasts the run, their
+    /// fate is still open.</summary>
+    public static bool WouldShow(Measurement run) => run is { Health.Fates.Submitted: > 0, Clock: null }
+        && !RunStalls.Outages(run).Any(stall => stall.IsOpen);
+
+    /// <summary>Whether the count of losses says all about unsealed transactions.</summary>
+    public static bool HasNoLateSeals(Occurrence one) => one.Runs.All(run =>
+        LossText.HasLoss(run) && run.Health!.LateShare < UnsealedText.Negligible);
 
     public static Prose Say(FindingText text) =>
         text.InRuns($"{MetricFormatter.Capitalized(LossText.Clause(text.All.SelectMany(one => one.Runs)))},")
@@ -26,7 +31,7 @@ internal static class LossFindings
     public static bool Covers(Diagnostic finding, IEnumerable<Diagnostic> all) =>
         finding.Code is DropFindings.Code && all.Any(one => one.Code is Code);
 
-    private static Occurrence InSample(ScopedRuns sample, bool isShared)
+    private static Occurrence InSample(ScopedRuns sample)
     {
         TransactionFates[] fates = [.. sample.Runs.Where(LossText.HasLoss).Select(run => run.Health!.Fates!)];
         FindingEvidence evidence = new(fates.Length, sample.Runs.Count)
@@ -35,8 +40,10 @@ internal static class LossFindings
             Value = fates.Max(one => one.FailedShare),
             Cause = Strings.NameOf(LossText.Reasons(fates)[0]),
         };
-
-        // Problems gives each label a row of its own.
-        return new(sample.Scope, evidence) { IsIn = LossText.HasLoss, Label = isShared ? null : evidence.Cause };
+        return new(sample.Scope, evidence)
+        {
+            IsIn = LossText.HasLoss,
+            Size = Figure.Largest(fates.Select(one => new Figure(one.Failed, Notation.Count))),
+        };
     }
 }

@@ -43,9 +43,7 @@ internal static class ProblemFindings
 
     public static IEnumerable<Occurrence> MissedExpectations(ScenarioResult result) =>
         from problem in Where(result, ProblemKind.ExpectationMissed)
-        let bound = problem.Bound?.Bound
-            ?? new Limit(MetricCatalogue.Named(problem.Metric!), problem.Min, problem.Max).Text
-        let label = $"The expectation {bound} "
+        let label = $"The expectation {BoundOf(problem)} "
             + (problem.Bound?.Verdict is BoundVerdict.Unknown ? "could not be judged" : "was missed")
         let one = Of(problem)
         select one with
@@ -54,6 +52,9 @@ internal static class ProblemFindings
             Detail = $"{label} {FindingText.Runs(result, one)}"
                 + (problem.Bound is { } judged ? $" ({BoundText.Evidence(judged)})." : "."),
         };
+
+    public static string BoundOf(ResultProblem miss) =>
+        miss.Bound?.Bound ?? new Limit(MetricCatalogue.Named(miss.Metric!), miss.Min, miss.Max).Text;
 
     public static IEnumerable<Occurrence> Reversals(ScenarioResult result) =>
         from problem in Where(result, ProblemKind.VerdictReversed)

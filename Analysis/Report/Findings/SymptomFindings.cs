@@ -33,6 +33,15 @@ internal static class SymptomFindings
             + Say($"{MetricFormatter.Percent(text.All.Max(one => one.Evidence.Value!.Value))} of transactions "
             + $"{predicate}"));
 
+    public static string EndOfFallback(Occurrence[] some)
+    {
+        Measurement[] runs = [.. some.SelectMany(one => one.Runs)];
+        int ended = runs.Count(run => run.Health?.Fallback is { Bound: Statistics.Bound.None });
+        if (runs.Any(run => run.Health?.Fallback is null)) return "";
+        if (ended == 0) return ", and had not ended when the run did";
+        return ended == runs.Length ? ", and later ended" : $", and ended in {Count(ended, "run")}";
+    }
+
     public static Prose SayCrashLoops(FindingText text) =>
         text.InRuns(MetricFormatter.Capitalized(CrashText.Clause(text.All.SelectMany(one => one.Runs))));
 
@@ -51,14 +60,16 @@ internal static class SymptomFindings
             IsIn = run => causes.Contains(run.Key),
             CauseIn = hasCause ? run => causes[run.Key].First() : null,
             FollowsDivergence = symptom.FollowsDivergence,
+            IsExplained = symptom.IsConsequence,
             IsConsequence = symptom.IsConsequence
                 && (symptom.Kind is SymptomKind.CrashLoop || symptom.Each.All(one => Harm.Halt.IsIn(one.Run))),
         };
         (double largest, int nodes) = (symptom.Worst.Size?.Value ?? 0, symptom.Each.Sum(one => one.Nodes.Count));
         string upTo = symptom.Each.Count > 1 ? "up to " : "";
         string[] names = [.. symptom.Each.SelectMany(one => one.Nodes).Distinct()];
-        string who = names.Length is 1 or 2 ? Joined(names, "and")
-            : upTo + Count(symptom.Each.Max(one => one.Nodes.Count), "node");
+        int most = symptom.Each.Max(one => one.Nodes.Count);
+        string who = names.Length is 1 or 2 && most == names.Length ? Joined(names, "and")
+            : $"{(most > 1 ? upTo : "")}{Count(most, "node")}, such as {names.FirstOrDefault()}";
         return symptom.Kind switch
         {
             SymptomKind.UnsealedTransactions => With(null, largest, upTo + MetricFormatter.Percent(largest)),

@@ -40,7 +40,7 @@ internal sealed class FigureCharts(ScenarioResult result, JudgedStudy? judged)
     /// <summary>The metrics of an upgrade study's Answer.</summary>
     private IEnumerable<string> OfStudy => result.Subject switch
     {
-        AnswerSubject.Price => UpgradeImpactText.Metrics(result),
+        AnswerSubject.Price => ShownMetrics.OfPrice(result),
         AnswerSubject.Liveness => result.Decides.Prepend(WindowMetrics.FinalizationStall.Name)
             .Except([WindowMetrics.Diverged.Name]),
         _ => result.Decides,

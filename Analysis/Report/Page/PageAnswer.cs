@@ -9,16 +9,13 @@ internal sealed record PageAnswer(IReadOnlyList<string> Errors, IReadOnlyList<st
 {
     public IReadOnlyList<LabelledLine> Sets { get; init; } = [];
 
-    /// <summary>A run for each count of a problem: those that Problems opens, and those that it leaves to Results.
-    /// </summary>
-    internal IEnumerable<RunKey> Runs => (Problems?.Rows ?? []).SelectMany(row => row.Cells).Select(cell => cell.Run)
-        .OfType<RunKey>().Concat(RunsInResults);
-
-    private IReadOnlyList<RunKey> RunsInResults { get; init; } = [];
+    /// <summary>The runs that the cells of "What happened" open.</summary>
+    internal IEnumerable<RunKey> Runs =>
+        (Problems?.Rows ?? []).SelectMany(row => row.Cells).Select(cell => cell.Run).OfType<RunKey>();
 
     public static PageAnswer Of(AnswerParts parts) => new(parts.Errors, parts.Answer, PageTable.Of(parts.Results),
         PageTable.Of(parts.Problems), parts.Assumptions, parts.Next, parts.Bounds)
-    { Sets = parts.Sets, RunsInResults = parts.Problems?.RunsInResults ?? [] };
+    { Sets = parts.Sets };
 }
 
 /// <summary>A <see cref="KeyTable"/> by rows.</summary>

@@ -237,7 +237,7 @@ const answerTab = scenario => {
     layOutTables(host);
   };
   const hint = problems?.rows.some(row => row.cells.some(cell => cell.run))
-    ? 'A count in Problems opens such a run.' : '';
+    ? 'A cell of "What happened" opens such a run.' : '';
   const hints = [pictures[0]?.hint, hint].filter(Boolean).join(' ');
   return scenario.parts || answer.length > 0 ? [{ title: 'Answer', hint: hints, isBare: true, draw }] : [];
 };

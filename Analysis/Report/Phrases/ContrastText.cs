@@ -12,6 +12,9 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Phrases for the comparison of two sets in one metric.</summary>
 internal static class ContrastText
 {
+    /// <summary>The label of the row on seeds in Assumptions.</summary>
+    public const string Seeds = "seeds";
+
     public const string NotTested = "not tested", Unpaired = "unpaired";
 
     public const string Likely = "likely", Small = "small", Ahead = "ahead", Behind = "behind";
@@ -93,12 +96,11 @@ internal static class ContrastText
     /// <param name="contrast">The comparison behind the report's conclusion; null for none.</param>
     public static (string Label, Prose Text) Evidence(Contrast? contrast, int seeds)
     {
-        const string Label = "seeds";
-        if (seeds == 1) return (Label, "One seed shows what can happen, but not how often.");
+        if (seeds == 1) return (Seeds, "One seed shows what can happen, but not how often.");
         if (contrast is { IsOfMostRuns: true, IsMeanUnknown: true })
         {
             int against = contrast.Pairs - (IsHigher(contrast) ? contrast.Higher : contrast.Lower);
-            return (Label, Invariant($"{against} of {contrast.Pairs} seeds did not confirm the verdict ")
+            return (Seeds, Invariant($"{against} of {contrast.Pairs} seeds did not confirm the verdict ")
                 + Say($"{UpperBound(against, contrast.Pairs)}. A run that ended before its value was known ")
                 + "counts against it, and leaves no verdict on means.");
         }
@@ -108,8 +110,8 @@ internal static class ContrastText
             : "";
         int contrary = contrast is null ? 0 : IsHigher(contrast) ? contrast.Lower : contrast.Higher;
         if (contrary == 0 || contrary == contrast!.Pairs)
-            return (Label, $"{MetricFormatter.Capitalized(Missed.Text(seeds))}.{means}");
-        return (Label, Invariant($"{contrary} of {contrast.Pairs} seeds went the other way ")
+            return (Seeds, $"{MetricFormatter.Capitalized(Missed.Text(seeds))}.{means}");
+        return (Seeds, Invariant($"{contrary} of {contrast.Pairs} seeds went the other way ")
             + Say($"{UpperBound(contrary, contrast.Pairs)}.{means}"));
     }
 

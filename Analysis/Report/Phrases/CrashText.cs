@@ -19,6 +19,21 @@ internal static class CrashText
         runs.SelectMany(CrashLoops.Of).Select(one => one.Cause).Distinct().ToArray() is [var only]
             ? $" {Reason(only)}" : "";
 
+    /// <summary>Why most of the stuck nodes are, after a comma: their error, or else the occasion. Null if unknown.
+    /// </summary>
+    public static string? WhyStuck(Occurrence[] some)
+    {
+        IEnumerable<string> reasons =
+            from run in some.SelectMany(one => one.Runs)
+            from node in run.Health?.Stuck ?? []
+            let crashes = run.Health!.Crashes.FirstOrDefault(one => one.Node == node)
+            let occasion = run.Divergence?.Cases.LastOrDefault(one => one.IsStuck && one.Node == node)
+            where crashes is not null || occasion is not null
+            select crashes is null ? $", {occasion.Kind.Traits().OfOne} image {occasion.Image}"
+                : $", as they exit {Reason(crashes.Cause)}";
+        return reasons.GroupBy(reason => reason).MaxBy(same => same.Count())?.Key;
+    }
+
     /// <summary>For instance <c>20 crashes of 4 nodes in the worst run</c>.</summary>
     public static string Extent(SharedSymptom loop)
     {

@@ -18,15 +18,21 @@ internal static class LossText
     };
 
     /// <summary>The count of the worst run, and the commonest reason of all. At least one must have a loss.</summary>
-    public static string Clause(IEnumerable<Measurement> runs)
+    public static string Clause(IEnumerable<Measurement> runs) => Amount(runs) + Reason(runs);
+
+    public static string Amount(IEnumerable<Measurement> runs)
     {
-        TransactionFates[] all = [.. runs.Where(HasLoss).Select(run => run.Health!.Fates!)];
+        TransactionFates[] all = FatesOf(runs);
         TransactionFates worst = all.MaxBy(one => (one.Failed, one.FailedShare))!;
-        LossReason[] reasons = Reasons(all);
         string count = Invariant($"{worst.Failed:N0} of {worst.Submitted:N0} transactions");
         if (all.Length > 1) count = $"up to {count} per run";
-        return $"{count} {Were(worst.Failed)} {Verb(all.Sum(one => one.Refused), all.Sum(one => one.Lost))}, "
-            + $"{(reasons.Length > 1 ? "mainly " : "")}as {Why(reasons[0])}";
+        return $"{count} {Were(worst.Failed)} {Verb(all.Sum(one => one.Refused), all.Sum(one => one.Lost))}";
+    }
+
+    public static string Reason(IEnumerable<Measurement> runs)
+    {
+        LossReason[] reasons = Reasons(FatesOf(runs));
+        return $", {(reasons.Length > 1 ? "mainly " : "")}as {Why(reasons[0])}";
     }
 
     /// <summary>A run's loss, and the count for each reason if it has several.</summary>
@@ -45,6 +51,9 @@ internal static class LossText
         .. runs.SelectMany(one => one.Losses).GroupBy(loss => loss.Reason, loss => loss.Count)
             .OrderByDescending(same => same.Sum()).Select(same => same.Key),
     ];
+
+    private static TransactionFates[] FatesOf(IEnumerable<Measurement> runs) =>
+        [.. runs.Where(HasLoss).Select(run => run.Health!.Fates!)];
 
     private static string Were(long count) => count == 1 ? "was" : "were";
 

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report;
 internal static class UnsealedText
 {
     /// <summary>A smaller share of a run's transactions does not show in a whole percentage.</summary>
-    private const double Negligible = 0.005;
+    public const double Negligible = 0.005;
 
     /// <summary>What follows <c>39% of transactions</c>.</summary>
     public static string Predicate(IEnumerable<Measurement> runs) => Words([.. runs]).Predicate;

@@ -13,6 +13,10 @@ internal static class CauseText
     public static string Because(Blocker obstacle) =>
         obstacle.Row() is { Reason: { } reason } ? $", because {reason}" : $": {Name(obstacle.Cause)}";
 
+    /// <summary>The same without a run's block, chunk or timeout; null if no cause is known.</summary>
+    public static string? InGeneral(Blocker? obstacle) =>
+        obstacle?.Row(isGeneral: true).Reason is { } reason ? $", because {reason}" : null;
+
     /// <summary>A sentence on what each node did, after a space; empty without nodes.</summary>
     public static string Nodes(Blocker obstacle, StoryWords words) => obstacle.Nodes.Count == 0 ? "" : " "
         + StoryWords.Sentence(When(obstacle) + string.Join("; ",

@@ -58,12 +58,6 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
     /// <summary>Converts simulated times to real ones; null if they are the same.</summary>
     public RunClock? Clock { get; private init; }
 
-    /// <summary>Whether the headline says if nodes diverged.</summary>
-    public bool TellsDivergence { get; private init; }
-
-    /// <inheritdoc cref="UpgradeOutcome.Of"/>
-    public UpgradeOutcome? Upgrade { get; private init; }
-
     /// <summary>The rows of the timeline.</summary>
     public IReadOnlyList<Chapter> MainEvents { get; private init; } = [];
 
@@ -98,8 +92,6 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
         return new RunStory(troubles.Headline, InOrder(All(byWave: false), words), troubles.View)
         {
             Clock = clock,
-            Upgrade = UpgradeOutcome.Of(spec, run, log),
-            TellsDivergence = troubles.TellsDivergence,
             CollectionStalls = troubles.CollectionStalls,
             MainEvents = InOrder(EventSeries.Merged(All(byWave: true), words), words),
         };

@@ -15,9 +15,6 @@ internal sealed partial class TroubleChapters
         .Concat(PlannedPause())
         .Concat(LossText.Sentences(run)));
 
-    /// <inheritdoc cref="RunStory.TellsDivergence"/>
-    public bool TellsDivergence => !Outcomes().Any() || Divergence() is not null;
-
     /// <summary>The headline of a run in which nothing went wrong. A story has no divergence window, so it leaves out
     /// only the nodes that went offline in the last minute.</summary>
     private string Harmless

@@ -13,9 +13,6 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The headline of a run's story, and its chapters on what went wrong.</summary>
 internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, RecordedTimeline log, StoryWords words)
 {
-    /// <summary>A planned length ends when the nodes are back. They then catch up before a stage resumes.</summary>
-    private const double SecondsToResume = 20;
-
     private readonly IReadOnlyList<RunSymptom> symptoms = Symptoms.InSet(run with { SetTrend = null });
 
     private readonly DivergenceCase[] diverged = [.. (run.Divergence?.Cases ?? [])
@@ -126,23 +123,9 @@ internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, Rec
     private bool Precedes(Disruption one) => one is { IsStall: true, During.Until: null } && Main is { } main
         && one.Obstacle.Cause != main.Obstacle.Cause && one.During.From + EndedOutages.Shortest <= main.During.From;
 
-    /// <summary>Whether a stall is a pause that the plan has, and kept to its planned length.</summary>
-    private bool IsPlanned(Disruption one)
-    {
-        if (one.WasDiagnosed || one.During.Until is null || IsGrave(one)) return false;
-        NodeStallState[] nodes = [.. one.Obstacle.Nodes.Select(node => node.How)];
-        // A run's health keeps no plan for a short stall that waited for no operator.
-        if (StallOf(one) is not { Simulated.Planned: not null } stall)
-            return IsAtBoundary(one) && nodes.All(how => how is NodeStallState.Outdated or NodeStallState.Result);
-        return (IsAtBoundary(one) || nodes.Contains(NodeStallState.StoppedByOperator))
-            && stall.OwnLength.Seconds.Value <= RealLengths.PlannedOf(run, stall.Simulated) + SecondsToResume;
-    }
+    private bool IsPlanned(Disruption one) => StallOf(one) is { IsPlanned: true } && !IsGrave(one);
 
-    /// <summary>Whether a stall waits for execution nodes after some have stopped at a version boundary.</summary>
-    private bool IsAtBoundary(Disruption one) => one.Obstacle.Cause is StallCause.TooFewExecutionNodes
-        && log.Events.Any(entry => entry.At <= one.SeenAt
-            && (entry.Kind, entry.Value) is (LandmarkKind.StoppedAtBoundary, _)
-                or (LandmarkKind.OutsideVersionRange, 0) or (LandmarkKind.Draining, (long)DrainStep.Stopped));
+    private bool IsAtBoundary(Disruption one) => StallOf(one) is { IsAtBoundary: true };
 
     private IEnumerable<Chapter> Of(Disruption one)
     {

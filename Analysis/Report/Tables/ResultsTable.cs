@@ -30,7 +30,7 @@ internal static class ResultsTable
             return values with { Sentences = [.. values.Sentences, .. statement.Values.Select(row => row.Text)] };
         IEnumerable<ResultBlock> metrics = values.Blocks
             .Where(block => HasOwnMetric(result) && !RunPeriods.Has(block.Rows[0].Key!.Metric));
-        return Timeline(story, metrics, PeriodClaims.OfOneRun(result).Union(statement.Values));
+        return Timeline(story, metrics, statement.Values);
     }
 
     /// <summary>Whether a primary metric is none of the usual risks, which a story tells.</summary>

@@ -15,9 +15,13 @@ internal sealed class ArmText(ScenarioResult result)
 
     private readonly DowntimeText downtime = new(result);
 
-    /// <summary>The rates, with the names that Results and Problems give their sets.</summary>
+    /// <summary>The rates, with the names that tables give their sets.</summary>
     public static DivergenceResult ByLabel(ScenarioResult result) =>
         result.Divergence! with { Arms = [.. result.Divergence.Arms.Select(arm => arm with { Name = arm.Set })] };
+
+    private bool FollowsOutcomes { get; } = OutcomeAnswer.Applies(result);
+
+    private bool HasZeroCount => divergence.Arms.Any(arm => arm.RunsWithDivergence.Events == 0 || arm.Halts is []);
 
     private bool IsOfStrategies => result.Arms.All(arm => arm.Label == arm.Strategy) && result.Conditions.Count == 1;
 
@@ -43,12 +47,13 @@ internal sealed class ArmText(ScenarioResult result)
     public Claims Of(ScenarioResult marked)
     {
         Claims evidence = result is { Decision: null, Curve: null } ? EvidenceOfOne() : Evidence();
-        if (result.Unchanged.NoSetCanDiffer || result.HasUntestedSet || LivenessText.Leads(result)) return evidence;
-        if (AnswerSubjects.HasNoRisk(result))
-            return UpgradeImpactText.Of(marked, evidence) with { Praised = result.Sets };
+        if (result.Unchanged.NoSetCanDiffer || result.HasUntestedSet) return evidence;
+        if (result.Subject is AnswerSubject.Liveness) return evidence with { Favoured = LivenessText.Favoured(result) };
+        if (AnswerSubjects.HasNoRisk(result)) return WithoutRisk(marked, evidence);
 
-        Claims claims = evidence with { Qualifiers = [HaltRiskText.Basis(result)] };
-        if (result is { Decision: null, Curve: null }) return OfOneArm(claims);
+        Claims claims = evidence with { Qualifiers = [HaltRiskText.Basis(result)], CallsAbsent = HasZeroCount };
+        if (result is { Decision: null, Curve: null })
+            return FollowsOutcomes ? claims with { Details = [.. downtime.LeftOut()] } : OfOneArm(claims);
         Prose? rejoins = RejoinText.Of(ByLabel(result));
         if (result is not { Curve: null, Decision: { } decision })
             return claims with { Provisos = [("rejoins", rejoins)] };
@@ -66,9 +71,23 @@ internal sealed class ArmText(ScenarioResult result)
         };
     }
 
+    /// <summary>Divergence has nothing to rank.</summary>
+    private Claims WithoutRisk(ScenarioResult marked, Claims evidence) => evidence with
+    {
+        Conclusion = FollowsOutcomes ? null : DivergenceAnswer.Conclusion(marked.Divergence!),
+        Provisos =
+            [("divergence", $"Divergence is zero {DivergenceRows.ByConstruction}, whatever the number of seeds.")],
+        Caveats = [ContrastText.Evidence(null, result.Seeds)],
+        Key = null,
+        Praised = result.Sets,
+    };
+
     private Claims Ranked(Claims claims, Decision decision)
     {
         claims = claims with { Praised = Praised(), Minor = LimitText.Exclusions(result, decision.Ranking) };
+
+        // Nobody asked for this ranking, so it is told only if it has a verdict.
+        if (FollowsOutcomes && !new Readout(result, decision).HasVerdict) return claims;
 
         // A single set in flow-go has no rival there.
         if (IsOfToday && result.BestInFlowGo is { Ranking.Count: > 1 } present)
@@ -85,7 +104,8 @@ internal sealed class ArmText(ScenarioResult result)
             Praised = [.. claims.Praised, .. today.Take(1).Select(_ => result.BestInFlowGo!.Ranking[0].Set)],
             Alternatives = [.. today],
             Explanations = [IsOfToday ? downtime.BestChange() : null],
-            Provisos = [("seeds", IsDecided || HasNoPair ? null : NoVerdictText.OnSeeds(result, decision))],
+            Provisos = [("seeds", IsDecided || HasNoPair || FollowsOutcomes ? null
+                : NoVerdictText.OnSeeds(result, decision))],
         };
     }
 
@@ -107,7 +127,7 @@ internal sealed class ArmText(ScenarioResult result)
         bool countsRuns = ReadoutLeads.CountsRuns(result);
         bool showsNodes = result is { Subject: AnswerSubject.Risk, HaltRisk: null }
             && ShownMetrics.OfUpgrade(result).Any(ShownMetrics.IsOfNodes);
-        Prose rates = !ResultsTable.IsStory(result) && !showsNodes && counts.HasDivergence
+        Prose rates = !showsNodes && counts.HasDivergence
             ? FrequencyText.Of(divergence)
             : DivergenceText.Conclusion(divergence);
         Prose? recovery = RecoveryText.Answer(divergence);

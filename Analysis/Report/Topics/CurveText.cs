@@ -29,7 +29,6 @@ internal sealed class CurveText(ScenarioResult result)
     /// <summary>A sweep of the environment.</summary>
     public Claims Of(SweepCurve curve) => OfEnvironment(curve) with
     {
-        Details = [ExpectationText.Answer(result)],
         Caveats = [ContrastText.Evidence(null, result.Seeds)],
         Tables = [ResultBlocks.Details(result)],
     };
@@ -37,7 +36,7 @@ internal sealed class CurveText(ScenarioResult result)
     /// <summary>Sets that differ in a node count.</summary>
     public Claims Of(IReadOnlyList<CommitteeResult> committees)
     {
-        return WithLines(new(Topic.Study), limits.Applies ? null : ExpectationText.Answer(result)) with
+        return WithLines(new(Topic.Study), null) with
         {
             Favoured = [.. committees.Where(one => one.Exclusion is null).Select(one => one.Set)],
             Provisos = [("limits", SizeAdvice(result, committees))],
@@ -70,7 +69,7 @@ internal sealed class CurveText(ScenarioResult result)
     {
         if (result is { Curve: null, Arms: [] }) return result.Decides.DefaultIfEmpty(ArrivalObserver.FinalP50.Name);
         if (result.Arms is []) return SweepCurve.MetricsOf(result);
-        if (AnswerSubjects.HasNoRisk(result)) return UpgradeImpactText.Metrics(result).Take(1);
+        if (AnswerSubjects.HasNoRisk(result)) return ShownMetrics.OfPrice(result).Take(1);
         if (!ReadoutLeads.CountsRuns(result)) return result.Decides;
         return result.Decides.Prepend(Tally.DivergedRuns.Metric).Distinct();
     }

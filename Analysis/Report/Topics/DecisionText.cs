@@ -25,22 +25,19 @@ internal static class DecisionText
         };
         if (result.HasUntestedSet) return claims;
 
-        // Without a primary metric ('decides'), the conclusion is whether the expectations or limits hold.
-        Prose? asked = ExpectationText.Answer(marked);
-        if (decision is null && asked is null) return claims with { Conclusion = Undecided(result) };
-        if (decision is null) return claims with { Conclusion = asked, Details = [Undecided(result)] };
+        // Without a primary metric, another topic has the conclusion.
+        if (decision is null) return claims;
 
         // If only one set meets the limits, the decision says that.
         bool asksForLimits = result.HasDefaultMetric && decision.Ranking.Count(set => set.IsEligible) > 1;
-        bool favoursEligible = asked is not null || asksForLimits;
-        if (asksForLimits && !new LimitRange(result).Applies) asked ??= LimitText.Answer(marked, marked.Decision!);
+        Prose? asked = asksForLimits && !new LimitRange(result).Applies ? LimitText.Answer(marked, marked.Decision!) : null;
         Readout readout = new(result, decision);
         claims = asked is null ? readout.AddedTo(claims)
             : claims with { Conclusion = asked, Details = [readout.Text(hasLimits: !result.HasDefaultMetric)] };
         return claims with
         {
             Details = [SweepOpening.RangeEnd(result, decision)],
-            Favoured = favoursEligible ? [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)]
+            Favoured = asksForLimits ? [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)]
                 : Favoured(result, decision),
             Praised = [.. claims.Praised, .. result.Sweep?.Thresholds ?? [], .. Commended(result, decision)],
             Provisos = [DefaultMetric(result), ("seeds", NoVerdictText.OnSeeds(result, decision))],
@@ -107,15 +104,6 @@ internal static class DecisionText
 
     public static bool LacksSchedule(ScenarioResult result) =>
         result.Samples.SelectMany(sample => sample.Runs).Any(run => run.HasNoSchedule);
-
-    private static string Undecided(ScenarioResult result)
-    {
-        string[] differing = result.DifferingMetrics();
-        return (differing.Length == 0
-            ? $"With {Count(result.Seeds, "seed")}, no headline metric differs significantly."
-            : $"The sets differ in {(differing is [_] ? "" : "several metrics, most in ")}"
-                + $"{result.Labelled(differing[0]).Called}.") + " For a winner, list metrics under 'decides'.";
-    }
 
     /// <summary>Whether the winner wins by the exclusion of its rivals, and not by a gain.</summary>
     public static bool WinsByExclusion(Decision decision) => decision.Winners.Count == 1

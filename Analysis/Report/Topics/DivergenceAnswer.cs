@@ -10,8 +10,8 @@ public static class DivergenceAnswer
     /// <param name="isShort">Whether to name only the first few arms that have a kind of failure.</param>
     public static Statement Of(DivergenceResult result, bool isShort)
     {
-        Statement statement =
-            Composer.Of(Framed(result), [Of(result) with { Conclusion = Conclusion(result) }], isShort);
+        Claims rates = Of(result) with { Conclusion = Conclusion(result) };
+        Statement statement = Composer.Of(Framed(result), [rates], FindingCatalogue.Of(Framed(result), isShort));
         return statement with { Diagnostics = DiagnosticsOf(result, isShort) };
     }
 
@@ -25,30 +25,19 @@ public static class DivergenceAnswer
     internal static Claims? Of(ScenarioResult result)
     {
         if (result.Divergence is not { } rates) return null;
+        if (OutcomeAnswer.Applies(result)) return Evidence(rates);
         var counts = result.Scoreboard is [] ? DivergenceCounts.Of(result, new ReadoutNames(result)) : null;
         return Of(rates) with
         {
             Conclusion = counts?.Text() ?? Conclusion(result, rates),
-            Qualifiers = [Unfinished(result)],
             Explanations = [CountsOnlyRuns(result) ? Conclusion(rates) : null],
             Finding = "divergence",
             Praised = FrequencyText.Spared(rates),
+            CallsAbsent = FrequencyText.Spared(rates) is not [],
             ToldProblems = counts?.ToldProblems ?? [],
             MayLead = result.Subject.IsOfUpgrade(),
             Size = result.Subject.IsOfUpgrade() ? DivergenceText.Size(rates) : null,
         };
-    }
-
-    /// <summary>Names the sets that had no divergence, but whose runs ended before their rollout; null for none.
-    /// </summary>
-    private static string? Unfinished(ScenarioResult result)
-    {
-        if (result is not { Subject: AnswerSubject.Risk, Decision: null, Scoreboard: [] }) return null;
-        string[] cut = [.. SamplePeriods.All(result).Where(one => one is { HasUnfinishedRollout: true, HaltedRuns: 0 })
-            .Select(one => one.Set).Intersect(FrequencyText.Spared(result.Divergence!))];
-        if (cut is []) return null;
-        string whose = result.Sets.Count > 1 ? $" of {OverrideText.Named(cut)}" : "";
-        return $"Runs{whose} ended before the rollout did, so nodes may yet diverge.";
     }
 
     private static Prose? Conclusion(ScenarioResult result, DivergenceResult rates)

@@ -27,12 +27,16 @@ internal sealed class FrequencyText(DivergenceResult result, Tally tally)
     public static string[] Spared(DivergenceResult result) =>
         [.. result.Arms.Where(arm => arm.RunsWithDivergence.Events == 0).Select(arm => arm.Set)];
 
-    /// <summary>Diverged runs count every role, so this names the roles if no execution node diverged.</summary>
+    /// <summary>Diverged runs count every role, so this says if execution nodes diverged in fewer, or in none.
+    /// </summary>
     public static string Roles(DivergenceArm arm)
     {
         Role[] roles = [.. arm.Roles.Where(role => role.Nodes.Events > 0).Select(role => role.Role)];
-        if (roles is [] || roles.Contains(Role.Execution)) return "";
-        return $" (only {Joined(roles.Select(NameOf), "and")} nodes)";
+        int ofExecution = arm.Cases.Where(one => one is { DivergedInWindow: true, Case.Role: Role.Execution })
+            .DistinctBy(one => one.Run).Count();
+        if (roles is [] || ofExecution == arm.RunsWithDivergence.Events) return "";
+        return ofExecution > 0 ? FormattableString.Invariant($" (execution nodes in {ofExecution})")
+            : $" (only {Joined(roles.Select(NameOf), "and")} nodes)";
     }
 
     /// <summary>Empty if no condition has such a case.</summary>

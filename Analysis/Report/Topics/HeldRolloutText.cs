@@ -1,39 +1,26 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.Strings;
-using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Says how far the rollouts got that wait for a node which does not return.</summary>
 internal static class HeldRolloutText
 {
-    public static Claims Describe(ScenarioResult result) =>
-        new(Topic.Divergence) { MayLead = false, Details = [.. Sentences(result)] };
+    public static IEnumerable<Occurrence> Detect(ScenarioResult result) =>
+        OtherOutcomes.InRuns(result, run => run.HeldRollouts is not []);
 
-    /// <summary>One for each rollout and fate.</summary>
-    public static IEnumerable<string> Sentences(ScenarioResult result) =>
-        from sample in result.Samples
-        from run in sample.Runs
-        from rollout in run.HeldRollouts
-        group new Hold(sample.Scope.Set!, run, rollout) by rollout with { Restarted = 0 } into same
-        select Sentence(result, [.. same]);
+    /// <summary>How far the rollout of each image got.</summary>
+    public static Prose Clause(Occurrence[] some) => Joined(
+        from rollout in HeldIn(some)
+        group rollout.Restarted by (rollout.Image, rollout.Planned) into same
+        select Prose.Say($"the rollout of {same.Key.Image} stopped at {Notation.Count.Range(same.Min(), same.Max())} of ")
+            + Count(same.Key.Planned, "node"), "and");
 
-    private static string Sentence(ScenarioResult result, Hold[] same)
-    {
-        HeldRollout rollout = same[0].Rollout;
-        string[] sets = [.. same.Select(one => one.Set).Distinct()];
-        int runs = same.DistinctBy(one => one.Run.Key).Count();
-        int all = sets.SelectMany(result.SamplesOf).Sum(sample => sample.Runs.Count);
-        string whose = result.Sets.Count > 1 ? $" of {OverrideText.Named(sets)}" : "";
-        string subject = result.Runs == 1 ? "The" : Invariant($"In {runs} of {Count(all, "run")}{whose}, the");
-        string fate = rollout.IsOver ? "ended at a node that is stuck for good"
-            : "waits for a node that falls further behind";
-        (int least, int most) = (same.Min(one => one.Rollout.Restarted), same.Max(one => one.Rollout.Restarted));
-        string reached = least == most ? Invariant($"{most}") : Invariant($"{least} to {most}");
-        return $"{subject} rollout of {rollout.Image} reached {reached} of "
-            + $"{Count(rollout.Planned, "node")}, and {fate}.";
-    }
+    public static string Reason(Occurrence[] some) => HeldIn(some).All(rollout => rollout.IsOver)
+        ? ", because it met a node that is stuck for good"
+        : ", because it waits for a node that falls further behind";
 
-    private sealed record Hold(string Set, Measurement Run, HeldRollout Rollout);
+    private static IEnumerable<HeldRollout> HeldIn(Occurrence[] some) =>
+        some.SelectMany(one => one.Runs).SelectMany(run => run.HeldRollouts);
 }

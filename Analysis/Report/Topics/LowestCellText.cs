@@ -59,12 +59,12 @@ internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
             + Say($"({ContrastText.Gap(change)}).");
     }
 
-    /// <summary>A cell, marked if something speaks against it. Other sentences and Problems say what.</summary>
+    /// <summary>A cell, marked if something speaks against it. Other sentences say what.</summary>
     private string Named(string set)
     {
         List<string> remarks = result.IsInFlowGo(set) ? [] : ["not in flow-go"];
         if (result.Decision?.PlaceOf(set).IsEligible is false) remarks.Add("not eligible");
-        else if (result.SymptomsOf(set).Any()) remarks.Add("see Problems");
+        else if (result.SymptomsOf(set).Any()) remarks.Add("with a symptom");
         return SweepLabels.InFull(result, set) + (remarks is [] ? "" : $" ({string.Join("; ", remarks)})");
     }
 }

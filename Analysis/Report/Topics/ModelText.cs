@@ -34,14 +34,15 @@ internal static class ModelText
                 .. JoinerText.Lines(joiners[false]),
                 ResultTables.IsAboutTransactions(result) ? ResultTables.TwoClocks : null,
             ],
+            Stated = result.Premises.Where(one => one.IsStated).Select(one => (one.Label, (Prose?)one.Text)),
             Caveats =
             [
-                .. result.Premises.Select(one => (one.Label, (Prose?)one.Text)),
+                .. result.Premises.Where(one => !one.IsStated).Select(one => (one.Label, (Prose?)one.Text)),
                 ("network", isOfConsensus && result.Premises is [] ? "Only consensus was simulated." : null),
                 ("release", result is { Premises: [], Divergence.Assumptions: [var rules] } ? rules : null),
                 ("epochs", !skipsDkg ? null
                     : "Epochs switch without a DKG, and so cannot fail; 'protocol' simulates it."),
-                ("load", isIdle ? "No transaction was measured, so Problems covers only blocks." : null),
+                ("load", isIdle ? "No transaction was measured, so the outcomes cover only blocks." : null),
                 ("period", periods is [] ? null : $"Latencies hold only for runs of {PeriodText.Length(periods)}."),
                 ("time", result.TimeCompression is { } time ? Prose.Say($"Time is compressed {time.Factor}x.") : null),
             ],

@@ -40,13 +40,6 @@ internal static class PeriodClaims
             .Where(metric => PeriodMetrics.Find(metric) is not null && SamplePeriods.AreWholeRuns(result)),
     ];
 
-    /// <summary>The latencies of a single run, if they are its subject.</summary>
-    public static IEnumerable<Prose> OfOneRun(ScenarioResult result) =>
-        from sample in LatencySubject.IsOf(result) ? SamplePeriods.All(result) : []
-        from latency in LatencySubject.Latencies(result)
-        from row in Course(sample, latency)
-        select row;
-
     /// <summary>A latency in all its periods, as a row of Results; none if it was not measured.</summary>
     public static Prose[] Course(SamplePeriods sample, string latency, string where = "")
     {

@@ -27,6 +27,12 @@ internal sealed class Readout(ScenarioResult result, Decision decision)
         DecisionLine verdict = new(result, decision, Names) { IsInFlowGo = isInFlowGo };
         LeaderGains gains = new(result, decision) { Counted = counts?.ToldProblems ?? [] };
         List<Prose> lines = [];
+        if (OutcomeAnswer.Applies(result))
+        {
+            // The outcomes have the counts.
+            return claims with { Details = [FollowsFrom(counts) ? null : verdict.Text(), .. gains.Lists(Names)] };
+        }
+
         if (ReadoutLeads.CountsRuns(result))
             lines.Add(counts?.Text() ?? DivergenceText.Conclusion(ArmText.ByLabel(result)));
         // Without a divergence, only the calculated risk says how often to expect one.

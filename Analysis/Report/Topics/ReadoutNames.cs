@@ -17,7 +17,14 @@ internal sealed class ReadoutNames(ScenarioResult result, bool isMarked = true)
     public string Set(string set) =>
         Name(set) + (isMarked && named.Add(set) && !result.IsInFlowGo(set) ? ArmLabels.NotInFlowGo : "");
 
-    public string Sets(IEnumerable<string> sets) => OverrideText.Named(result.Sets.Intersect(sets), Set);
+    public string Sets(IEnumerable<string> sets) => OverrideText.Named(result.Sets.Intersect(sets).Union(sets), Set);
+
+    /// <summary>A sentence on the sets that flow-go lacks, and that no line has named; null for none.</summary>
+    public string? Unmarked() =>
+        result.Sets.Where(set => !named.Contains(set) && !result.IsInFlowGo(set)).ToArray() is [_, ..] sets
+        && result.Sets.Count > 1
+            ? $"Not in flow-go: {OverrideText.Named(sets.Select(set => SweepLabels.InFull(result, set)))}."
+            : null;
 
     public string Metric(string metric)
     {

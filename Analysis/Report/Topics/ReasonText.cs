@@ -9,8 +9,12 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The Answer's line of reason, if the runs record one.</summary>
 internal static class ReasonText
 {
-    public static Claims Describe(ScenarioResult result) =>
-        new(Topic.Reason) { Details = [WhyNodesDiverged(result) ?? WhyOneRecoversSooner(result)] };
+    public static Claims? Describe(ScenarioResult result) =>
+        OutcomeAnswer.Applies(result) ? null : new(Topic.Reason)
+        {
+            Details = [(ReadoutLeads.IsAboutDivergence(result) ? WhyNodesDiverged(result) : null)
+                ?? WhyOneRecoversSooner(result)],
+        };
 
     /// <summary>A median overshoot as the Answer and its picture give it.</summary>
     public static Prose Overshoot(SetRecovery set) =>
@@ -26,9 +30,8 @@ internal static class ReasonText
             + Prose.Say($"{Overshoot(reason.First)}, vs {Overshoot(reason.Later)}.");
     }
 
-    private static Prose? WhyNodesDiverged(ScenarioResult result)
+    public static Prose? WhyNodesDiverged(ScenarioResult result)
     {
-        if (!ReadoutLeads.IsAboutDivergence(result)) return null;
         DivergenceResult rates = result.Divergence!;
         CommonestCause[][] alike = [.. CommonestCause.BySet(rates).GroupBy(one => (one.Cause, one.Role))
             .Select(same => same.ToArray())];

@@ -14,15 +14,9 @@ internal static class SingleSetText
 {
     public static Claims Of(ScenarioResult result) => new(Topic.Study)
     {
-        Conclusion = Halts(result) ?? AfterHalt(result) ?? Limits(result) ?? ExpectationText.Answer(result)
-            ?? Value(result),
+        Conclusion = Halts(result) ?? AfterHalt(result) ?? Limits(result) ?? Value(result),
         ToldProblems = Halts(result) is null ? [] : [Harm.Halt.Code],
-        Qualifiers = [result.RankingMetrics.Count == 0 && result.SymptomsOf(result.Sets[0]).Any(one =>
-            !one.Symptom.IsConsequence
-            && one.Symptom.Kind is SymptomKind.CollectionStall or SymptomKind.UnsealedTransactions
-                or SymptomKind.Overload)
-                ? "Finality latency covers only blocks; clients waited longer."
-                : null],
+        CallsAbsent = Halts(result) is not null,
         Sequels = OtherValues(result),
         Caveats = [ContrastText.Evidence(null, result.Seeds)],
         Tables = [ResultBlocks.Details(result)],

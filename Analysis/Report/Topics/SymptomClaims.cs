@@ -29,9 +29,15 @@ internal static class SymptomClaims
                 && (isOfAll || favoured.Contains(found.Scope.Set)))];
             if (own is []) continue;
             Prose sentence = one.Of(own, result, isShort: true).Content;
-            yield return new(Topic.Symptoms, ClaimRank.Symptom, sentence) { Code = one.Code, Sets = SetsOf(own) };
+            yield return InData(ClaimRank.Symptom, sentence, one.Code, own);
         }
     }
+
+    /// <summary>The codes and sets of the findings that other sentences tell without them, likewise.</summary>
+    public static IEnumerable<AnswerClaim> Untold(ScenarioResult result, Diagnostic[] all, bool tellsOutcomes) =>
+        from finding in all
+        where finding.Code is FindingCatalogue.MissedExpectation || (tellsOutcomes && GravestProblems.IsHarm(finding))
+        select InData(ClaimRank.Note, finding.Content, finding.Code, ProblemScopes.BySet(result, finding).Occurrences);
 
     /// <summary>Planned pauses, and the limits of compression.</summary>
     public static Claims Of(ScenarioResult result) => new(Topic.Symptoms)
@@ -77,24 +83,17 @@ internal static class SymptomClaims
                     .FirstOrDefault(result.LosesMore(leader) ? "lost transactions" : "an exceeded uplink") + ")."
             : null;
 
-    private static Prose? Planned(ScenarioResult result)
+    /// <summary>Null without a planned pause of over a minute.</summary>
+    private static string? Planned(ScenarioResult result)
     {
-        (string Set, double Seconds)[] pauses =
-        [
-            .. from sample in result.Samples
-               let longest = sample.Runs.Max(Symptoms.PlannedPause)
-               where longest is not null
-               select (sample.Scope.Set!, longest.Value),
-        ];
-        if (pauses.Length == 0) return null;
-        string[] sets = [.. pauses.Select(one => one.Set).Distinct()];
-        return "Problems does not count a planned pause of up to "
-            + Figure.Duration(pauses.Max(one => one.Seconds)).Words
-            + (sets.Length < result.Sets.Count ? $" with {OverrideText.Named(sets)}." : ".")
-            + (result.Samples.Any(one => one.Runs[0].Clock?.Shortens(WaitKind.SwapDelay) is true)
-                ? " Compressed runs do not show whether transactions expire in it; 'time-compression: 1' does."
-                : "");
+        if (result.Samples.SelectMany(sample => sample.Runs).All(run => Symptoms.PlannedPause(run) is null)) return null;
+        return result.Samples.Any(one => one.Runs[0].Clock?.Shortens(WaitKind.SwapDelay) is true)
+            ? "Compressed runs do not show whether transactions expire in the pause; 'time-compression: 1' does."
+            : "A planned pause counts as no symptom.";
     }
+
+    private static AnswerClaim InData(ClaimRank rank, Prose sentence, string code, IEnumerable<Occurrence> found) =>
+        new(Topic.Symptoms, rank, sentence) { Place = ClaimPlace.Data, Code = code, Sets = SetsOf(found) };
 
     private static string[] SetsOf(IEnumerable<Occurrence> found) =>
         [.. found.Select(one => one.Scope.Set).OfType<string>().Distinct()];

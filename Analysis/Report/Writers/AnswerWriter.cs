@@ -19,7 +19,7 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
         foreach ((int i, string fact) in answer.Answer.Index()) Fact(fact, i == 0 ? Tone.Strong : Tone.Plain);
         Rows(text, "Sets", answer.Sets, width);
         Table("Results", answer.Results);
-        Table("Problems", answer.Problems);
+        Table(OutcomeTable.Name, answer.Problems);
         Rows(text, "Bounds", answer.Bounds, width);
         Rows(text, "Assumptions", answer.Assumptions, width);
 

@@ -12,7 +12,8 @@ internal static class MarkdownAnswer
         [
             Literal(answer.Question), .. answer.Errors.Select(Literal),
             .. Part("Answer", string.Concat(answer.Answer.Select(Line))),
-            .. Rows("Sets", answer.Sets), .. Table("Results", answer.Results), .. Table("Problems", answer.Problems),
+            .. Rows("Sets", answer.Sets), .. Table("Results", answer.Results),
+            .. Table(OutcomeTable.Name, answer.Problems),
             .. Rows("Bounds", answer.Bounds), .. Rows("Assumptions", answer.Assumptions), .. Rows("Next", answer.Next),
             .. Part("Details", [.. details.Sentences.Select(Literal), .. details.Blocks.SelectMany(Block),
                 .. details.Tables.Select(Text), List(details.Findings.Concat(details.Notes))]),

@@ -105,7 +105,7 @@ public static class ScenarioFormat
         true);
 
     private static readonly Field<string> Question = new("question", Applies.Always, Scalars.Text,
-        "The question that the scenario answers; shown in the reports.", true)
+        "The title of the reports. FlowSim does not interpret it.", true)
     {
         Example = "Which timeout is best?",
     };
@@ -149,8 +149,8 @@ public static class ScenarioFormat
 
     private static readonly Field<IReadOnlyList<YamlScalar>> Decides = new("decides", Applies.Always,
         new ListShape<YamlScalar>("a list of metrics", Scalars.Placed(AmountFormat.Metric), 0, 10),
-        "The primary metrics, which answer the question. They are tested first and need fewer seeds. In disturbed "
-        + "runs, a latency is judged by period, unless its name ends with `:run`.");
+        "The primary metrics, which get a verdict. Without them or `limits`, the answer says what happened. In "
+        + "disturbed runs, a latency is judged by period, unless its name ends with `:run`.");
 
     private static readonly Field<IReadOnlyDictionary<string, Margin>> Margins = new("margins", Applies.Always,
         MarginFormat.Shape,

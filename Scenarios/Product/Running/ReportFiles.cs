@@ -31,7 +31,7 @@ internal static class ReportFiles
     public static void Json(ScenarioOutcome outcome, ReportFolder reports)
     {
         // The JSON writer composes any Answer that needs no story.
-        ScenarioResult result = ResultsTable.IsStory(outcome.Result) ? outcome.WithAnswer() : outcome.Result;
+        ScenarioResult result = outcome.Result;
         FileResult file = new(reports.Source, reports.Program, [result]) { SelectedStatus = result.SelectedStatus };
         reports.Bytes("result.json", Encoding.UTF8.GetBytes(ResultJson.Of(file)));
     }

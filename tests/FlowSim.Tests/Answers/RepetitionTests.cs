@@ -47,44 +47,12 @@ public sealed class RepetitionTests
     private static readonly Lazy<Answered> Diverging = new(() => Answered.Of(Rejoins));
 
     [Test, Long]
-    public void Problems_leaves_a_count_to_Results_and_keeps_its_code()
+    public void Without_a_metric_the_details_have_the_blocks_and_the_table_has_the_count()
     {
-        AnswerParts parts = Diverging.Value.Parts;
-        Assert.That(parts.Results!.Blocks.RowsOf("diverged-run").Select(row => row.Value),
+        Assert.That(Diverging.Value.Parts.Results, Is.Null);
+        Assert.That(Diverging.Value.Details.Blocks.RowsOf("diverged-run").Select(row => row.Value),
             Is.EqualTo(["2 of 2", "0 of 2"]));
-        Assert.That(parts.Problems!.Rows.Select(row => row.Label), Has.None.EndsWith("[divergence]"));
-        Assert.That(parts.Problems.RunsInResults.Select(run => run.Set), Has.One.Contains("loose"));
-        Assert.That(Diverging.Value.Output,
-            Does.Contain("\nOther problems").And.Contain("[divergence]").And.Not.Contain("\nProblems"));
-    }
-
-    [Test, Long]
-    public void Without_Results_the_row_stays()
-    {
-        KeyTable problems = (ResultText.Of(Diverging.Value.Result) with { Tables = [] }).Parts.Problems!;
-        Assert.That(problems.Rows.Select(row => row.Label), Has.One.EndsWith("[divergence]"));
-        Assert.That(problems.Title, Is.Null);
-    }
-
-    [TestCase("2 of 2", "calm", 0, true)]
-    [TestCase("≥2 of 2", "calm", 0, true)]
-    [TestCase("1 of 2", "calm", 0, false)]
-    [TestCase("2 of 20", "calm", 0, false)]
-    [TestCase("2 of 2", "other", 0, false)]
-    [TestCase("2 of 2", "calm", 1, false)]
-    public void A_row_goes_only_if_the_same_runs_are_printed_and_it_has_no_cause(
-        string value, string condition, int causes, bool goes)
-    {
-        BlockRow printed = new("a", value) { Key = new EstimateKey("halted", "a", condition) };
-        KeyTable results = new("", [], [], []) { Blocks = [new ResultBlock("Halted runs", "", "", [printed], [])] };
-        CountsInResults counts = new(ResultText.Frame(["a", "b"]) with { Conditions = ["calm", "other"] }, results);
-        ProblemRow row = RowOf("a");
-
-        Assert.That(counts.HasAllOf([row, .. Enumerable.Repeat(row with { IsPart = true }, causes)]), Is.EqualTo(goes));
-        Assert.That(counts.HasAllOf([RowOf("a", "b")]), Is.False, "Results lacks the second set");
-
-        static ProblemRow RowOf(params string[] sets) => new(new Diagnostic("halt", FindingSeverity.Critical, ""), "",
-            sets.ToDictionary(set => new FindingScope(set), _ => new RunCount(2, 2, null)));
+        Assert.That(PageAnswer.Of(Diverging.Value.Parts).AffectedBy("divergence"), Is.EqualTo(["loose: 2"]));
     }
 
     [Test]

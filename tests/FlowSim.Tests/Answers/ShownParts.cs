@@ -4,7 +4,7 @@ using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Answers;
 
-/// <summary>A count in Problems that is not zero.</summary>
+/// <summary>A count of a finding in "What happened" that is not zero.</summary>
 /// <param name="Code">The code of its finding, also if it counts only one kind or cause of that.</param>
 /// <param name="Place">The headings of its set and condition; empty if there is only one of each.</param>
 internal sealed record ShownProblem(string Code, string Label, bool IsPart, string Place, string Runs);
@@ -45,22 +45,29 @@ internal static class ShownParts
     {
         if (answer.Problems is not { Rows.Count: > 0 } table) yield break;
         string code = "";
-        foreach ((string label, string place, string runs) in Cells(table))
+        foreach ((string label, bool isPart, string place, string cell) in Cells(table))
         {
-            code = CodeIn(label) ?? code;
-            if (!Regex.IsMatch(runs, "^≥?[1-9]")) continue;
-            yield return new(code, label, CodeIn(label) is null, place.Trim(), runs);
+            if (!isPart) code = CodeIn(label) ?? "";
+            // The count of a single run is left out.
+            Match runs = Regex.Match(cell is "" ? "1 of 1" : cell, @"^≥?[1-9]\d*(?= of )");
+            if (runs.Success && code is not "") yield return new(code, label, isPart, place.Trim(), runs.Value);
         }
     }
 
-    /// <summary>The table of one run has no columns, and one of many sets has a column for each problem.</summary>
-    private static IEnumerable<(string Label, string Place, string Runs)> Cells(PageTable table)
+    /// <summary>The cells of the row with a label, by their set and condition.</summary>
+    public static Dictionary<string, string> CellsOf(this PageAnswer answer, string label) => Cells(answer.Problems!)
+        .Where(one => one.Label.StartsWith(label, StringComparison.Ordinal))
+        .ToDictionary(one => one.Place.Trim(), one => one.Cell);
+
+    /// <summary>The table of one run may have no columns, and one of many sets has a column for each outcome.</summary>
+    private static IEnumerable<(string Label, bool IsPart, string Place, string Cell)> Cells(PageTable table)
     {
-        if (table.Columns is []) return table.Rows.Select(row => (row.Label, "", "1"));
-        bool isSwapped = CodeIn(table.Rows[0].Label) is null;
+        if (table.Columns is []) return table.Rows.Select(row => (row.Label, row.IsPart, "", ""));
+        bool isSwapped = table.Columns.Any(column => Generated.ProblemCounts.IsOutcome(column.Heading));
         return table.Rows.SelectMany(row => table.Columns.Zip(row.Cells, (column, cell) => isSwapped
-            ? (column.Heading, row.Label is ['+', ..] ? row.Group + row.Label : $"{row.Group} {row.Label}", cell.Text)
-            : (row.Label, $"{column.Group} {column.Heading}", cell.Text)));
+            ? (column.Heading.TrimStart('…', ' '), column.Heading.StartsWith('…'),
+                row.Label is ['+', ..] ? row.Group + row.Label : $"{row.Group} {row.Label}", cell.Text)
+            : (row.Label, row.IsPart, $"{column.Group} {column.Heading}", cell.Text)));
     }
 
     private static string? CodeIn(string label) =>

@@ -12,7 +12,7 @@ internal sealed class AnswerLists(RenderedStudy study)
     /// <summary>The words after a count of divergence, and its metric.</summary>
     private static readonly (string Words, string Metric)[] Counted =
     [
-        (@"runs?( \(only .*)?", "diverged-run"), ("rejoins?", "diverged-per-rejoin"),
+        (@"runs?( \((only|execution nodes in) .*)?", "diverged-run"), ("rejoins?", "diverged-per-rejoin"),
         ("node upgrades?", "diverged-per-node-upgrade"), ("restarts?", "diverged-per-restart"),
         ("exposed starts?", "diverged-per-exposed-start"), ("runs? halted", "halted"),
         ("runs? sealed an incorrect result", "incorrect-seal"),

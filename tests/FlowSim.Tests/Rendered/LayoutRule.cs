@@ -4,6 +4,7 @@ namespace FlowSim.Tests.Generated;
 internal enum LayoutRule
 {
     ProblemCounts,
+    OutcomeCells,
     FigureCaveats,
     MarkLegends,
     AnswerSentences,
@@ -25,6 +26,7 @@ internal static class LayoutRules
     public static IEnumerable<string> Violations(this LayoutRule rule, RenderedStudy study) => rule switch
     {
         LayoutRule.ProblemCounts => new ProblemCounts(study).Violations(),
+        LayoutRule.OutcomeCells => new OutcomeCells(study).Violations(),
         LayoutRule.FigureCaveats => new FigureCaveats(study).Violations(),
         LayoutRule.MarkLegends => MarkLegends.Violations(study),
         LayoutRule.AnswerSentences => new AnswerSentences(study).Violations(),

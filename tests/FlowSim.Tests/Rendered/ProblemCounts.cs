@@ -4,30 +4,20 @@ using static FlowSim.Tests.Generated.TextSearch;
 
 namespace FlowSim.Tests.Generated;
 
-/// <summary>Every code in result.json has exactly one row in Problems, whose cells count its runs and causes.
-/// The halts after a study's window have one more. A row without causes is left out if Results has its counts.
-/// </summary>
+/// <summary>Every code in result.json has exactly one row in "What happened", whose cells count its runs and causes.
+/// The halts after a study's window have one more.</summary>
 internal sealed class ProblemCounts(RenderedStudy study)
 {
-    private const string Cause = "cause: ", Crashes = " after crashes", Part = "of these, ";
+    private const string Cause = "cause: ", Crashes = " after crashes", Part = "… ";
     private const string Late = "^After the counted period";
-
-    /// <summary>How Results names the runs with a finding.</summary>
-    private static readonly Dictionary<string, string> Titles = new()
-    {
-        ["divergence"] = "runs with a divergence",
-        ["halt"] = "halted runs",
-        ["incorrect-seal"] = "incorrect",
-        ["epoch-fallback"] = "fallback",
-    };
 
     private readonly StudyData data = study.Data;
     private readonly KeyTable table = Upright(study.Parts.Problems!);
 
-    private string[] LeftToResults => [.. table.Notes.Where(note => note.Says("^Already under Results:"))
-        .SelectMany(note => Pattern(@"(?<=\[)[a-z-]+").Matches(note), (_, code) => code.Value)];
+    public static bool IsOutcome(string label) =>
+        CodeIn(label) is not "" || label.Says("^(Longest|Median|p99) |scripts.* failed|rollout of|next epoch");
 
-    public static bool IsSwapped(KeyTable table) => table.Columns.Any(column => CodeIn(column.Heading) is not "");
+    public static bool IsSwapped(KeyTable table) => table.Columns.Any(column => IsOutcome(column.Heading));
 
     public static bool ShowsWorstConditions(KeyTable table) => table.Caption.Says("worst condition");
 
@@ -38,7 +28,7 @@ internal sealed class ProblemCounts(RenderedStudy study)
     public static KeyTable Upright(KeyTable table)
     {
         if (table is { Columns: [], Rows: [_, ..] })
-            return table with { Columns = [new KeyColumn("", [.. table.Rows.Select(_ => new KeyCell("1/1"))])] };
+            return table with { Columns = [new KeyColumn("", [.. table.Rows.Select(_ => new KeyCell(""))])] };
         return !IsSwapped(table) ? table : table with
         {
             Rows = [.. table.Columns.Select(column => new KeyRow(Pattern($"^{Part}").Replace(column.Heading, ""))
@@ -79,8 +69,8 @@ internal sealed class ProblemCounts(RenderedStudy study)
 
     public IEnumerable<string> Violations() =>
     [
-        .. Codes(), .. LeftToResults.SelectMany(InResults), .. InDetails(), .. data.Samples.SelectMany(InAllRuns),
-        .. table.Rows.Index().Where(row => !row.Item.IsPart).SelectMany(row => Finding(row.Index)),
+        .. Codes(), .. InDetails(), .. data.Samples.SelectMany(InAllRuns),
+        .. table.Rows.Index().Where(row => CodeIn(row.Item.Label) is not "").SelectMany(row => Finding(row.Index)),
     ];
 
     private static int RunsIn(JsonElement finding) => (int)(finding.Number("evidence.runs") ?? 0);
@@ -123,13 +113,11 @@ internal sealed class ProblemCounts(RenderedStudy study)
     {
         JsonElement[] findings = data.Result.Items("findings");
         var isLate = table.Rows.Where(row => !row.IsPart).Select(row => row.Label).Concat(table.Sentences)
-            .ToLookup(label => label.Says(Late), CodeIn);
+            .Where(label => CodeIn(label) is not "").ToLookup(label => label.Says(Late), CodeIn);
         if (data.Samples.Any(sample => LateRuns(data, sample, "halt") > 0) && !isLate.Contains(true))
             yield return "no row for the halts after the window";
-        string[] counted = [.. isLate[false], .. LeftToResults];
+        string[] counted = [.. isLate[false]];
         string[] shown = [.. isLate[true].Except(counted).Concat(counted).Order(StringComparer.Ordinal)];
-        if (table.Heading("Problems").Says("^Other") == LeftToResults is [])
-            yield return $"wrong title: {table.Heading("Problems")}";
         SortedSet<string> found = new(findings.Select(one => one.Text("code")!), StringComparer.Ordinal);
         if (!shown.SequenceEqual(found))
             yield return $"the rows are {string.Join(' ', shown)} instead of {string.Join(' ', found)}";
@@ -142,23 +130,11 @@ internal sealed class ProblemCounts(RenderedStudy study)
         }
     }
 
-    /// <summary>Results has the count of each set and condition that has the finding.</summary>
-    private IEnumerable<string> InResults(string code)
-    {
-        List<string> cells = [.. study.Figures
-            .Where(cell => $"{cell.Row} {cell.Heading} {cell.Caption}".Says(Titles[code]))
-            .Select(cell => Pattern(@"^≥?(\d+) of ").Match(cell.Text).Groups[1].Value)];
-        foreach (DataSample sample in data.Samples.Where(sample => sample.Findings.Contains(code)))
-        {
-            int runs = RunsOf(data, sample, code).Least;
-            if (runs > 0 && !cells.Remove(Choices.Text(runs))) yield return $"Results lacks {code} in {sample.Scope}";
-        }
-    }
-
     private IEnumerable<string> Finding(int row)
     {
         string code = CodeIn(table.Rows[row].Label);
-        int[] parts = [.. Enumerable.Range(row + 1, table.Rows.Skip(row + 1).TakeWhile(one => one.IsPart).Count())];
+        int[] parts = [.. Enumerable.Range(row + 1, table.Rows.Skip(row + 1).TakeWhile(one => one.IsPart).Count())
+            .Where(part => !table.Rows[part].Label.Says("in the worst run$"))];
         HashSet<DataSample> unshown = [.. data.Samples.Where(sample => sample.Findings.Contains(code))];
         List<string> violations = [.. Size(table.Rows[row].Label, [.. unshown.SelectMany(one => one.Findings[code])])];
         if (KnownHarm.Of(code) is { } harm && !table.Rows[row].Label.Split('[')[0].Says(harm.Words))
@@ -179,6 +155,7 @@ internal sealed class ProblemCounts(RenderedStudy study)
     {
         string code = CodeIn(table.Rows[row].Label);
         JsonElement[] findings = [.. sample.Findings[code]];
+        if (column.Cells[row].Text is "unknown" && findings is []) yield break;
         (int runs, int total) = Read(row);
         (int late, bool isLate) = (LateRuns(data, sample, code), table.Rows[row].Label.Says(Late));
         (int least, int most) = isLate ? (late, late) : RunsOf(data, sample, code);
@@ -210,8 +187,11 @@ internal sealed class ProblemCounts(RenderedStudy study)
 
         (int Runs, int Total) Read(int at)
         {
-            Match cell = Pattern(@"^≥?(?<n>\d+)(/| runs out of )(?<m>\d+)")
-                .Match($"{column.Cells[at].Text} {table.Caption}");
+            Match cell = Pattern(@"^≥?(?<n>\d+) of (?<m>\d+)$").Match(column.Cells[at].Text switch
+            {
+                "" => "1 of 1",
+                var text => text,
+            });
             return (cell.Whole("n"), cell.Whole("m"));
         }
     }

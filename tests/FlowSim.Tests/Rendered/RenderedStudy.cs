@@ -93,11 +93,10 @@ internal sealed record RenderedStudy(
         string html = File.ReadAllText(Directory.GetFiles(results, "*.html").Single());
         JsonElement page = Reported.Unpacked(PageBlock.In(html).Single().Data), parts = page.GetProperty("parts");
         KeyTable? values = TableOf(parts.At("results"));
-        if (values is not null) values = values with { Sets = LinesOf(parts.Items("sets")) };
         AnswerParts answer = new($"{page.Word("name")}: {page.Word("question")}", parts.Texts("errors"),
             parts.Texts("answer"), values, TableOf(parts.At("problems")),
             LinesOf(parts.Items("assumptions")), LinesOf(parts.Items("next")))
-        { Bounds = LinesOf(parts.Items("bounds")) };
+        { Sets = LinesOf(parts.Items("sets")), Bounds = LinesOf(parts.Items("bounds")) };
         IEnumerable<ShownCell> cells =
             from table in page.Items("details.tables")
             from row in table.Items("rows")

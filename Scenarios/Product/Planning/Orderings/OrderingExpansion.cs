@@ -65,7 +65,7 @@ internal static class OrderingExpansion
                 [
                     new("release", "The release changes the result of every chunk."), StudyPremises.NoBug,
                     new("nodes", "Each ordering tests one event of one node."),
-                    .. OperatorPremises.Habits(Invariant($"{OrderingGrid.SwapDelaySeconds} s"),
+                    .. OperatorPremises.Habits("orderings", Invariant($"{OrderingGrid.SwapDelaySeconds} s"),
                         Invariant($"{OrderingGrid.DowntimeSeconds} s")).Under("operators"),
                 ],
             },

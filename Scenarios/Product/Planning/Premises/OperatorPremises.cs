@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Upgrades;
 
@@ -21,14 +22,14 @@ internal static class OperatorPremises
         return anyVaries ? $"a median of {medians}" : medians;
     }
 
-    /// <summary>A sentence with those of the values that are given; none without any.</summary>
-    public static IEnumerable<string> Habits(string? swapDelay, string? downtime, string? ledger = null)
+    /// <summary>A sentence for each of the values that is given.</summary>
+    /// <param name="section">The key under which a file writes <c>operators</c>.</param>
+    public static IEnumerable<Premise> Habits(string section, string? swapDelay, string? downtime, string? ledger = null)
     {
-        List<string> habits = [];
-        if (swapDelay is not null) habits.Add($"swap the software after {swapDelay}");
-        if (downtime is not null) habits.Add($"restart a node in {downtime}");
-        if (ledger is not null) habits.Add($"use {ledger}");
-        if (habits.Count > 0) yield return $"Operators {Words.List(habits)}.";
+        if (swapDelay is not null)
+            yield return $"Operators swap the software after {swapDelay}.".Wording($"{section}.operators.swap-delay");
+        if (downtime is not null) yield return $"A restart takes {downtime}.".Wording($"{section}.operators.downtime");
+        if (ledger is not null) yield return $"Execution nodes use {ledger}.";
     }
 
     /// <summary>A sentence on the sets that may roll a node back; none without any.</summary>

@@ -35,19 +35,20 @@ internal static class ScenarioPremises
         bool mayHaveBug = conditions.Any(there => !there.StudyPremises.Contains(StudyPremises.NoBug));
         List<Premise> rows =
         [
-            .. release.Under("release").Concat(FaultPremises.Timed(scenario).Under("faults"))
-                .Concat(usual).GroupBy(one => one.Label,
+            .. release.Under("release").Concat(FaultPremises.Timed(scenario).Under("faults", keys: ""))
+                .Concat(usual).GroupBy(one => (one.Label, IsStated: IsStated(scenario, one)),
                     one => mayHaveBug && one == StudyPremises.NoBug ? "The base case has no bug." : one.Text)
-                .OrderBy(same => Array.IndexOf(Labels, same.Key))
-                .Select(same => new Premise(same.Key, string.Join(' ', same))),
+                .OrderBy(same => Array.IndexOf(Labels, same.Key.Label))
+                .Select(same => new Premise(same.Key.Label, string.Join(' ', same)) { IsStated = same.Key.IsStated }),
         ];
         if (Settings(scenario.VariantLayers.Above, usual) is { } own) Add(scenario.World!, own);
         foreach (Scenario there in conditions) Add(there.World!, string.Join(' ', Changes(scenario, usual, there)));
         return rows;
 
-        // The network's row stays the last.
-        void Add(string name, string text) => rows.Insert(rows.Count - 1,
-            new Premise(rows.Exists(row => Nearest.IsSame(row.Label, name)) ? $"under {name}" : name, text));
+        // The network's rows stay the last. A model variant may come from the profile, and a condition never does.
+        void Add(string name, string text) => rows.Insert(rows.FindIndex(row => row.Label is "network"),
+            new Premise(rows.Exists(row => Nearest.IsSame(row.Label, name)) ? $"under {name}" : name, text)
+            { IsStated = scenario.Conditions.Contains(name) });
     }
 
     /// <summary>A study with the list of its assumptions: its premises by topic, and then its details.</summary>
@@ -55,14 +56,32 @@ internal static class ScenarioPremises
     {
         PerSet<ParameterSet> sets = SetsOf(study);
         Premise[] all =
-            [.. Load(study, sets).Under("load"), new("network", Network(study, sets)), .. study.StudyPremises];
+            [.. Load(study, sets).Under("load"), new("network", Network(study, sets).Text), .. study.StudyPremises];
         string[] summary = [.. all.GroupBy(one => one.Label, one => one.Text)
             .OrderBy(same => Array.IndexOf(Labels, same.Key)).Select(same => string.Join(' ', same))];
         return study with { StudySummary = summary, StudyAssumptions = [.. summary, .. details] };
     }
 
-    public static IEnumerable<Premise> Under(this IEnumerable<string> sentences, string label) =>
-        sentences.Select(text => new Premise(label, text));
+    public static IEnumerable<Premise> Under(this IEnumerable<string> sentences, string label, string? keys = null) =>
+        sentences.Select(text => new Premise(label, text) { Keys = keys });
+
+    public static IEnumerable<Premise> Under(this IEnumerable<Premise> sentences, string label) =>
+        sentences.Select(one => one with { Label = label });
+
+    /// <summary>A sentence that only puts some keys in words.</summary>
+    public static Premise Wording(this string sentence, params string[] keys) =>
+        new("", sentence) { Keys = string.Join(' ', keys) };
+
+    private static bool IsStated(Scenario scenario, Premise one) =>
+        one.Keys?.Split(' ', StringSplitOptions.RemoveEmptyEntries).All(path => IsWritten(scenario, path)) is true;
+
+    private static bool IsWritten(Scenario scenario, string path)
+    {
+        if (scenario.Inputs is not { } inputs) return false;
+        YamlNode?[] written = [inputs.Text.Source, .. inputs.Sets.Select(set => set.Sections),
+            .. scenario.VariantLayers.Above.Select(one => one.World)];
+        return written.OfType<YamlNode>().Any(keys => KeyPath.Values(keys, path).Any());
+    }
 
     /// <summary>All sentences but those on timed faults, which a condition adds to or clears.</summary>
     private static Premise[] Sentences(Scenario scenario)
@@ -70,10 +89,11 @@ internal static class ScenarioPremises
         PerSet<ParameterSet> sets = SetsOf(scenario);
         return
         [
-            .. FaultPremises.ProposalSize(scenario, sets).Concat(FaultPremises.Lasting(scenario)).Under("faults"),
+            .. FaultPremises.ProposalSize(scenario, sets).Under("faults"),
+            .. FaultPremises.Lasting(scenario).Under("faults", keys: ""),
             .. Load(scenario, sets).Under("load"),
-            .. LivePremises.Of(scenario, sets).Under("changes"),
-            .. Schedule(sets).Under("schedule"), new("network", Network(scenario, sets)),
+            .. LivePremises.Of(scenario, sets).Under("changes", keys: ""),
+            .. Schedule(sets).Under("schedule", keys: ""), Network(scenario, sets) with { Label = "network" },
             .. scenario.IsStudy ? scenario.StudyPremises : Scripted(scenario, sets),
         ];
     }
@@ -116,14 +136,15 @@ internal static class ScenarioPremises
         }
     }
 
-    private static string Network(Scenario scenario, PerSet<ParameterSet> sets)
+    private static Premise Network(Scenario scenario, PerSet<ParameterSet> sets)
     {
         string? count = sets.Number(set => (set.Population?.Nodes ?? scenario.Nodes).Count, all => Invariant($"{all}"));
         string nodes = count is "1" ? "node" : "nodes";
         if (scenario.NodeLists.All(all => all.All(node => node.Role is Role.Consensus)))
-            return $"The network has {count} consensus {nodes}, and no other role.";
+            return $"The network has {count} consensus {nodes}, and no other role.".Wording("nodes");
         bool hasPipeline = scenario.Sets.Any(set => (set.Pipeline ?? scenario.Pipeline) is not null);
-        return $"The network has {count} {nodes}{(hasPipeline ? "" : ", but only consensus is simulated")}.";
+        return hasPipeline ? $"The network has {count} {nodes}.".Wording("nodes")
+            : $"The network has {count} {nodes}, but only consensus is simulated.";
     }
 
     private static IEnumerable<string> Schedule(PerSet<ParameterSet> sets)
@@ -134,14 +155,11 @@ internal static class ScenarioPremises
         if (offset is not null) yield return $"The run starts {offset}.";
     }
 
-    private static IEnumerable<string> Load(Scenario scenario, PerSet<ParameterSet> all)
+    private static IEnumerable<Premise> Load(Scenario scenario, PerSet<ParameterSet> all)
     {
-        if (scenario.Inputs is not { } inputs) yield break;
-        YamlNode?[] written = [inputs.Text.Source, .. inputs.Sets.Select(set => set.Sections),
-            .. scenario.VariantLayers.Above.Select(one => one.World)];
-        bool IsWritten(string path) => written.OfType<YamlNode>().Any(keys => KeyPath.Values(keys, path).Any());
-        bool isStudyDefault = scenario.IsStudy && !IsWritten(RatePath);
-        if (!isStudyDefault && !IsWritten("pipeline.workload")) yield break;
+        if (scenario.Inputs is null) yield break;
+        bool isStudyDefault = scenario.IsStudy && !IsWritten(scenario, RatePath);
+        if (!isStudyDefault && !IsWritten(scenario, "pipeline.workload")) yield break;
 
         WrittenPipeline? Of(ParameterSet set) => set.Pipeline ?? scenario.Pipeline;
         static string Rate(long calls) => Invariant($"{calls / 1_000m:0.###}");
@@ -149,13 +167,13 @@ internal static class ScenarioPremises
         string? usual = KeyPath.Values(scenario.OfProfile, RatePath).Select(FlowText.Inner).FirstOrDefault();
         bool differs = isStudyDefault && usual is not null && usual != rate;
         string origin = differs ? $", a study's default; the profile has {usual}" : "";
-        yield return rate is "0" ? "Clients send no transactions."
-            : $"Clients send {rate} {(rate is "1" ? "request" : "requests")} per second{origin}.";
+        string load = rate is "0" ? "no transactions" : $"{rate} {(rate is "1" ? "request" : "requests")} per second{origin}";
+        yield return $"Clients send {load}.".Wording(RatePath);
         string? steps = all.Text(set => Of(set)?.Spec.Workload.Steps.ToArray() is [_, ..] own
             ? Words.List([.. own.Select(step =>
                 $"{Rate(step.CallsPerThousandSeconds)} per second {FaultPremises.Period(step.During)}")])
             : null);
-        if (steps is not null) yield return $"The rate changes to {steps}{FaultPremises.Clock(scenario)}.";
+        if (steps is not null) yield return $"The rate changes to {steps}{FaultPremises.Clock(scenario)}.".Wording();
     }
 
     private static IEnumerable<Premise> Scripted(Scenario scenario, PerSet<ParameterSet> all)
@@ -166,17 +184,17 @@ internal static class ScenarioPremises
         if (OperatorPremises.Time(sets, set => Of(set).Spec.Downtime) is not { } downtime) return [];
 
         string clock = FaultPremises.Clock(scenario);
-        List<string> nodes = [];
+        List<Premise> nodes = [];
         if (sets.Time(set => Of(set).Restarts?.Plan.MeanUptime) is { } restarts)
-            nodes.Add($"On average, each selected node restarts every {restarts}{clock}.");
+            nodes.Add($"On average, each selected node restarts every {restarts}{clock}.".Wording());
         if (sets.Time(set => Of(set).Restarts?.Plan.Lasting) is { } offline)
-            nodes.Add($"The selected nodes go offline for {offline}{clock}.");
+            nodes.Add($"The selected nodes go offline for {offline}{clock}.".Wording());
         if (sets.Time(set => Of(set).Restores?.Rate.MeanBetween) is { } restores)
-            nodes.Add($"On average, each selected node is restored from a backup every {restores}{clock}.");
+            nodes.Add($"On average, each selected node is restored from a backup every {restores}{clock}.".Wording());
         if (scenario.Sets.Any(set => Upgrade(set)?.WrittenOperator.Restores is not null))
             nodes.Add(StudyPremises.RestoreTime);
         if (sets.Text(set => Listed(Of(set).Spec.Crashes.Select(Crash))) is { } crashes)
-            nodes.Add($"On average, {crashes}{clock}.");
+            nodes.Add($"On average, {crashes}{clock}.".Wording());
         string? diagnosis = OperatorPremises.Time(
             sets.Where(set => Upgrade(set)!.Recoveries.Count > 0), set => Upgrade(set)!.Recoveries[0].Plan.Diagnosis);
         List<string> recovery = [.. OperatorPremises.Recovery(sets, set => Upgrade(set)!.Runbook)];
@@ -184,10 +202,10 @@ internal static class ScenarioPremises
         recovery.AddRange(OperatorPremises.Reload(
             sets.Where(set => MayRollBack(Upgrade(set)!)), set => (set.Processing ?? scenario.Processing).LoadState));
         string? swapDelay = OperatorPremises.Time(sets, set => Of(set).Spec.SwapDelay);
-        List<string> operators = [.. OperatorPremises.Habits(swapDelay, downtime + clock)];
+        List<Premise> operators = [.. OperatorPremises.Habits("upgrade", swapDelay, downtime + clock)];
         // A grid's mistakes are its cases, which its results name.
         if (scenario.Grid is null && sets.Text(set => Listed(Upgrade(set)!.Acts.Select(Mistake))) is { } mistakes)
-            operators.Add($"By mistake, they carry out {mistakes}{clock}.");
+            operators.Add($"By mistake, they carry out {mistakes}{clock}.".Wording());
         return [.. nodes.Under("nodes"), .. operators.Under("operators"), .. recovery.Under("recovery")];
     }
 

@@ -13,6 +13,8 @@ namespace FlowSim.Scenarios.Planning;
 /// <param name="first">The first set, for the times of that schedule.</param>
 internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVariant> all, RealStudy first)
 {
+    private const string Section = "upgrade-study";
+
     public const string RestoreTime = "A restore takes only as long as a restart.";
 
     public static readonly Premise NoBug = new("release", "There is no bug.");
@@ -39,16 +41,17 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
             + (hasRollout ? "rollout." : "activation.");
     }
 
-    private IEnumerable<string> Release()
+    private IEnumerable<Premise> Release()
     {
-        yield return own.All(one => one.Study.ChangedChunks == 0 && !ChangesSystemChunk(one))
+        string change = own.All(one => one.Study.ChangedChunks == 0 && !ChangesSystemChunk(one))
             ? "The release is meant to change no execution result."
             : "The release changes the results of "
                 + $"{sets.Number(one => one.Study.ChangedChunks, Scalars.Percent.TextOf)} of chunks.";
+        yield return change.Wording($"{Section}.change.chunks-affected");
         if (sets.Text(one => ChangesSystemChunk(one) ? "All system chunks change" : null) is { } system)
             yield return $"{system}.";
         if (sets.Text(one => one.Study.Change.Rules is null ? null : "Consensus rules change") is { } rules)
-            yield return $"{rules}.";
+            yield return $"{rules}.".Wording();
     }
 
     private static bool ChangesSystemChunk(StudyVariant one) =>
@@ -63,25 +66,26 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
         if (memory is not null) yield return $"A canary finds it only by running for longer than {memory}.";
     }
 
-    private IEnumerable<string> Nodes()
+    private IEnumerable<Premise> Nodes()
     {
         List<string> events = [];
         if (sets.Time(one => StudyText.OrdinaryRestarts(one.Study)) is { } restarts)
             events.Add($"restarts every {restarts}");
         if (sets.Time(one => one.Study.RestoreRate?.MeanBetween) is { } restores)
             events.Add($"is restored from a backup every {restores}");
-        if (events.Count > 0) yield return $"On average, each node {Words.List(events)}.";
+        if (events.Count > 0) yield return $"On average, each node {Words.List(events)}.".Wording();
         if (BackupAge() is { } age) yield return age;
         if (own.Any(one => one.Study.Restores is not null)) yield return RestoreTime;
         if (sets.Text(one => one.Study.Procedure.Outdated is { } some ? StudyText.Some(some) : null) is { } outdated)
-            yield return $"An older release runs on {outdated}.";
+            yield return $"An older release runs on {outdated}.".Wording();
         if (StudyOutages.Premise(sets) is { } outage) yield return outage;
         string? joiners = sets.Number(one => one.World.Joiners.Count is > 0 and var count ? count : null);
         if (joiners is null) yield break;
         yield return (joiners is "1" ? "One new node joins" : $"{joiners} new nodes join") + $"{JoinTime()}.";
         string? chance = sets.Where(one => one.World.Joiners.Count > 0)
             .Number(one => one.Study.Joiners!.OnOldImage, Scalars.Percent.TextOf);
-        if (chance is not "0%") yield return $"Each has the old software with a chance of {chance}.";
+        if (chance is not "0%")
+            yield return $"A new node has the old software with a chance of {chance}.".Wording($"{Section}.joiners.on-old-image");
     }
 
     private string? BackupAge()
@@ -110,7 +114,7 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
     }
 
     /// <summary>The operators' times and the ledger, as far as they bear on any arm.</summary>
-    private IEnumerable<string> Habits() => OperatorPremises.Habits(
+    private IEnumerable<Premise> Habits() => OperatorPremises.Habits(Section,
         OperatorPremises.Time(sets.Where(one => AwaitsOperators(one.Study)), one => OperatorsOf(one).SwapDelay),
         OperatorPremises.Time(sets.Where(one => Restarts(one.Study) || HasBug), one => OperatorsOf(one).Downtime),
         sets.Where(one => StartsExecutors(one.Study)).Text(one => string.Join(" or ", one.World.Ledgers
@@ -134,7 +138,7 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
 
     /// <summary>Where sets differ in their waves, the time with mixed versions can explain more than a wave's size.
     /// </summary>
-    private IEnumerable<string> WaveSizes()
+    private IEnumerable<Premise> WaveSizes()
     {
         static bool Rolls(StudyVariant one) =>
             one.Study is { GoesOneByOne: false, OwnWaves: null } && one.Study.HasWavesOf(Role.Execution);
@@ -150,13 +154,14 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
             yield return "Without a 'soak' between the waves, the restarts spread over that time for any wave size.";
     }
 
-    private IEnumerable<string> Rollout()
+    private IEnumerable<Premise> Rollout()
     {
         if (sets.Time(one => one.Study.Rollout.Staged) is { } staged)
-            yield return $"The new software is staged on all disks ahead of time, by {staged}.";
-        if (sets.Time(one => one.Study.Rollout.Canary?.Soak) is { } soak) yield return $"Canaries soak for {soak}.";
+            yield return $"The new software is staged on all disks ahead of time, by {staged}.".Wording();
+        if (sets.Time(one => one.Study.Rollout.Canary?.Soak) is { } soak)
+            yield return $"Canaries soak for {soak}.".Wording($"{Section}.rollout.canary.soak");
         if (sets.Time(one => one.Study.Rollout.Late?.By) is { } late)
-            yield return $"Late operators act {late} after the activation or the rollout.";
+            yield return $"Late operators act {late} after the activation or the rollout.".Wording($"{Section}.rollout.late.by");
         if (sets.Text(one => one.Study.Rollout.Phase == RolloutPhase.None ? null : "the rollout") is { } rollout)
             yield return $"The epoch's phase lasts as long as {rollout}.";
         if (!own.Any(one => SeemsToMeetDkg(one.Study.Rollout))) yield break;
@@ -170,17 +175,18 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
 
     private static bool IsHcu(StudyVariant one) => one.Study.Strategies.Contains(StrategySetup.Hcu);
 
-    private IEnumerable<string> Hcu()
+    private IEnumerable<Premise> Hcu()
     {
         PerSet<StudyVariant> hcu = sets.Where(IsHcu);
         if (hcu.Text(one => VerifierWindow(one.Study)) is { } window)
-            yield return $"Verification nodes restart {window}.";
+            yield return $"Verification nodes restart {window}.".Wording($"{Section}.verifier-restarts");
         if (hcu.Time(one => one.Study.Drain?.Window) is { } drain)
-            yield return $"A drain pauses execution, and gives verification nodes {drain} to restart.";
+            yield return $"A drain pauses execution, and gives verification nodes {drain} to restart."
+                .Wording($"{Section}.drain.window");
         if (hcu.Text(one => one.Study.HasEarlyNodes ? StudyText.Some(one.Study.Procedure.Early!) : null) is { } early)
-            yield return $"The new software starts too early on {early}.";
+            yield return $"The new software starts too early on {early}.".Wording();
         if (hcu.Where(one => one.Study.ChoosesImage).Text(one => StudyOutages.Image(one.Study)) is { } image)
-            yield return $"A node that missed the upgrade's height returns {image}.";
+            yield return $"A node that missed the upgrade's height returns {image}.".Wording($"{Section}.restarts.returns-with");
     }
 
     private static string? VerifierWindow(WrittenStudy study)
@@ -193,5 +199,5 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
     }
 
     private IEnumerable<string> Network() => StudyDetails.ReducedRoles(own[0].World) is [] ? []
-        : ["It is scaled down, and so too small to judge quorum loss, DKG failure, halt times or lost transactions."];
+        : ["A scaled-down network is too small to judge quorum loss, DKG failure, halt times or lost transactions."];
 }

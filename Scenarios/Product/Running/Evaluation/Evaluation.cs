@@ -42,13 +42,14 @@ internal static class Evaluation
         AnswerSubject? subject = on.Scenario.Subject?.Value;
         string[] named = [.. on.ExpectedMetrics, .. metrics ?? [], .. RuleEvaluation.Price(on)];
         bool comparesLatencies = subject is AnswerSubject.Price && on.Scenario.Compression is null;
-        string[] added = comparesLatencies ? [.. UpgradeImpactText.Latencies.Except(named)] : [];
+        string[] added = comparesLatencies ? [.. ShownMetrics.BlockFinality.Except(named)] : [];
         ScenarioOutcome common = CommonOutcome(on, SetEvaluation.KindOf(judged));
         ResultProblem[] reversals = [.. Reversals(on, judged)];
         ScenarioResult result = SetEvaluation.AddedTo(common.Result, judged, [.. named, .. added]);
         result = result with
         {
             PlannedSubject = subject,
+            HasStudyDefaults = on.IsStudy && on.Scenario.Criteria.Written.Count + on.Scenario.Limits.Count == 0,
             // Released estimates keep their places in result.json.
             Estimates = [.. result.Estimates.OrderBy(one =>
                 (RunPeriods.Has(one.Metric), added.Contains(one.Metric)))],

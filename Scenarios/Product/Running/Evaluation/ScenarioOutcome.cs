@@ -75,7 +75,7 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, ReportKind Report,
         CruiseMetrics.ShowsSchedule(Result) && On is { HasViews: true } on ? new CruiseCharts(on, Result.Sets) : null;
 
     /// <summary>The result with the Answer that the reports print.</summary>
-    public ScenarioResult WithAnswer() => ResultText.WithAnswer(Result, Story);
+    public ScenarioResult WithAnswer() => ResultText.WithAnswer(Result);
 
     /// <inheritdoc cref="AnswerContext.Story"/>
     public RunStory? Story => On is not null && ResultsTable.IsStory(Result) ? new PlayedRuns(this).First?.Story : null;

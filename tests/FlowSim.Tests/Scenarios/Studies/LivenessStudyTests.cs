@@ -59,19 +59,11 @@ public sealed class LivenessStudyTests
         Statement statement = ResultText.Of(Result(
             $"strategies: [rolling], {Compatible}, rollout: {{ roles: [consensus], waves: 1, wait-for: caught-up }}",
             "sweep: { phase: [staking, dkg] }"));
-        Assert.That(statement.Conclusion, Does.StartWith("In the DKG phase, "
-            + "the network entered epoch fallback mode (EFM) and the next epoch did not start; otherwise it started. "
-            + "Finalization never stalled for a minute."));
-        Assert.That(statement.Key!.Header, Is.EqualTo(["", "phase staking", "phase dkg"]));
-        Assert.That(statement.Key.Rows.Single(), Is.EqualTo(["rolling", "no stall", "no stall, EFM"]));
+        Assert.That(statement.Conclusion, Does.StartWith("Epoch fallback mode began with phase=dkg")
+            .And.Contain("The next epoch started with phase=staking."));
+        Assert.That(statement.Parts.Problems!.Columns.Select(column => column.Heading),
+            Is.EqualTo(["phase=staking", "phase=dkg"]));
     }
-
-    [Test, Long]
-    public void A_failure_in_one_phase_says_that_all_strategies_have_it() => Assert.That(ResultText.Of(Result(
-            $"strategies: [rolling, protocol-version], {Compatible}, "
-                + "rollout: { waves: 1, wait-for: caught-up }",
-            "sweep: { phase: [staking, dkg] }")).Conclusion,
-        Does.Contain("In the DKG phase, with every set, the network entered epoch fallback mode"));
 
     [TestCase("across: epoch-switchover", true), TestCase("phase: staking, late: { by: 1m }", true), Long]
     [TestCase("phase: dkg", false)]
@@ -80,18 +72,6 @@ public sealed class LivenessStudyTests
         using Tiny tiny = new(Text($"strategies: [rolling], {Compatible}, rollout: {{ {keys} }}", Nodes, LightLoad));
         Assert.That(Answered.Of(tiny).Parts.Assumptions.Select(row => row.Text),
             Has.Exactly(avoids ? 1 : 0).Contains("avoid the DKG"));
-    }
-
-    [Test]
-    public void Sets_are_named_by_their_levels_and_no_other_set_is_implied()
-    {
-        StudyArm[] arms = [Arm("a", "dkg", "15%"), Arm("b", "dkg", "25%"), Arm("c", "staking", "15%")];
-        ScenarioResult result = ResultText.Frame(["a", "b", "c"]) with { Arms = arms };
-        Assert.That(LivenessCases.Sets(result, ["a", "b", "c"]),
-            Is.EqualTo("hcu (in the DKG phase with 15% or 25% late) and hcu (in the staking phase with 15% late)"));
-
-        static StudyArm Arm(string set, string phase, string late) =>
-            new(set, "hcu", "hcu") { Factors = [new("phase", phase, null), new("late", late, null)] };
     }
 
     [Test]

@@ -1,0 +1,99 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.Strings;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The outcomes that are no findings. They have no code in result.json, and change no exit code.</summary>
+internal static class OtherOutcomes
+{
+    public static readonly FindingRule HeldRollout = Rule("A rollout did not finish", HeldRolloutText.Detect) with
+    {
+        Rank = OutcomeRank.FailedPlan,
+        Mention = Mention.Always,
+        Clause = HeldRolloutText.Clause,
+        Reason = HeldRolloutText.Reason,
+    };
+
+    public static readonly FindingRule MissedEpoch =
+        Rule("The next epoch did not start", result => InRuns(result, MissesEpoch)) with
+        { Rank = OutcomeRank.FailedPlan };
+
+    public static readonly FindingRule Stall = OfStalls("Longest stall", "stalled", isPlanned: false) with
+    {
+        Reason = some => CauseText.InGeneral(some[0].Longest!.Cause),
+        Ending = EndOfStall,
+        Absence = "nothing stalled",
+    };
+
+    public static readonly FindingRule Pause = OfStalls("Longest planned pause", "paused", isPlanned: true) with
+    { Reason = some => some[0].Longest!.IsAtBoundary ? ", as planned at the activation" : ", as planned" };
+
+    public static readonly FindingRule FailedScripts = Rule("Scripts failed", DetectFailedScripts) with
+    {
+        Rank = OutcomeRank.Losses,
+        Mention = Mention.IfGravest,
+        Size = new OutcomeSize("scripts in the worst run", ""),
+        Clause = some => Say($"{LargestOf(some)} scripts{(some.Sum(one => one.Evidence.Runs) > 1 ? " per run" : "")} failed"),
+        Reason = _ => ", as no node that clients reached could execute them",
+        Absence = "no script failed",
+        CanShow = run => run[FailedScriptCount] is not null && run.Clock is null,
+    };
+
+    public static readonly IReadOnlyList<FindingRule> All = [HeldRollout, MissedEpoch, Stall, Pause, FailedScripts];
+
+    private static string FailedScriptCount => DivergenceMetrics.ScriptsRefused.Name;
+
+    /// <summary>An occurrence for each set and condition in which some run passes a test.</summary>
+    public static IEnumerable<Occurrence> InRuns(ScenarioResult result, Func<Measurement, bool> isIn) =>
+        from sample in result.Samples
+        let runs = sample.Runs.Where(run => run.ForkedSince is null && isIn(run)).ToArray()
+        where runs.Length > 0
+        select new Occurrence(sample.Scope, new(runs.Length, sample.Runs.Count)) { Runs = runs };
+
+    public static Prose LargestOf(IEnumerable<Occurrence> some) => Figure.Largest(some.Select(one => one.Size!)).Plainly;
+
+    private static FindingRule Rule(string label, Func<ScenarioResult, IEnumerable<Occurrence>> detect) =>
+        new("", label, FindingSeverity.Warning, detect, text => text.InRuns(label), "");
+
+    /// <summary>Fallback mode and halts say so themselves.</summary>
+    private static bool MissesEpoch(Measurement run) =>
+        run[WindowMetrics.MissedEpoch.Name] > 0 && run.Health?.Fallback is null && !RunStalls.HasHalt(run);
+
+    private static IEnumerable<Occurrence> DetectFailedScripts(ScenarioResult result) =>
+        InRuns(result, run => run[FailedScriptCount] > 0).Select(one => one with
+        {
+            Size = Figure.Largest(one.Runs.Select(run => new Figure(run[FailedScriptCount]!.Value, Notation.Count))),
+        });
+
+    private static FindingRule OfStalls(string label, string verb, bool isPlanned) =>
+        Rule(label, result => DetectStalls(result, isPlanned)) with
+        {
+            Rank = OutcomeRank.Stall,
+            Size = new OutcomeSize(null, "for "),
+            KindOf = one => NameOf(one.Longest!.Stage),
+            Clause = some => Say($"{Joined(some.Select(one => NameOf(one.Longest!.Stage)).Distinct(), "or")} {verb} for ")
+                + LargestOf(some),
+            CanShow = run => run.Disruptions is not null && (isPlanned || !RealLengths.MayHideBackOff(run)),
+        };
+
+    /// <summary>That a short stall ended goes without saying.</summary>
+    private static string EndOfStall(Occurrence[] some)
+    {
+        if (some[0].Longest!.IsOpen) return ", and had not resumed at the end";
+        return some[0].Longest!.IsOutage ? ", and then resumed" : "";
+    }
+
+    private static IEnumerable<Occurrence> DetectStalls(ScenarioResult result, bool isPlanned) =>
+        from one in InRuns(result, run => RunStalls.Longest(run, isPlanned) is not null)
+        let stalls = one.Runs.Select(run => RunStalls.Longest(run, isPlanned)!).ToArray()
+        select one with
+        {
+            Longest = stalls.MaxBy(stall => stall.Length.Seconds.Value),
+            Size = Figure.Longest(stalls.Select(stall => stall.Length.Seconds)),
+        };
+}

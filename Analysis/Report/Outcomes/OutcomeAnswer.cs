@@ -1,0 +1,198 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.Strings;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The Answer of a scenario that names no metric: what happened, from the gravest outcome to the wait, what
+/// the plan achieved, and what did not happen.</summary>
+internal sealed class OutcomeAnswer
+{
+    private readonly Outcomes outcomes;
+    private readonly ScenarioResult result;
+    private readonly ReadoutNames names;
+    private readonly OutcomeSentences sentences;
+    private readonly Achievements plan;
+
+    public OutcomeAnswer(Outcomes outcomes)
+    {
+        (this.outcomes, result) = (outcomes, outcomes.Result);
+        names = new ReadoutNames(result);
+        sentences = new OutcomeSentences(result, names);
+        plan = new Achievements(result);
+    }
+
+    /// <summary>Whether several sets differ in no outcome but the wait, so that their metrics must tell them apart.
+    /// </summary>
+    public bool ComparesMetrics => result.Sets.Count > 1 && outcomes.FirstDifference is null;
+
+    /// <summary>The metric under which <c>decides</c> would judge what differs; null if nothing does.</summary>
+    public string? Differing
+    {
+        get
+        {
+            if (result.Divergence is not null && outcomes.FirstDifference?.Rule.Tally is { } tally) return tally.Metric;
+            if (DiffersInRecovery) return Recovery.Time.Name;
+            return LargestDifference?.Metric ?? Waits.Find(result).Reverse().Select(one => one.Contrasted?.Metric)
+                .FirstOrDefault(metric => metric is not null);
+        }
+    }
+
+    /// <summary>A significant difference comes first. With few seeds, one that all of them show stands in.</summary>
+    private MetricEstimate? LargestDifference => !ComparesMetrics ? null : result.Estimates
+        .Where(one => !Measures.RunPeriods.Has(one.Metric))
+        .Where(one => one.VersusBaseline is { IsSignificant: true } or { Size: > 1, IsUnanimous: true })
+        .MaxBy(one => (one.VersusBaseline!.IsSignificant, one.VersusBaseline.Size));
+
+    private bool DiffersInRecovery => ComparesMetrics && TypicalTime.Grouped(plan.Recoveries).Count > 1;
+
+    /// <summary>Programs find each sentence under the topic that it has in earlier releases.</summary>
+    private Topic OfChain => LivenessText.IsMeasured(result) ? Topic.Liveness : Topic.Symptoms;
+
+    private Topic OfPlan => result.Divergence is null ? Topic.Study : Topic.Divergence;
+
+    /// <summary>Whether this is the Answer of a result. Other studies ask their question by their keys.</summary>
+    public static bool Applies(ScenarioResult result)
+    {
+        if (result is not { Kind: <= StudyKind.Divergence, Estimates.Count: > 0, Scoreboard.Count: 0 }) return false;
+        if (result is not { HaltRisk: null, RuleRollouts: null } || !LatencySubject.DescribesSets(result)) return false;
+        if (result.Subject is AnswerSubject.Liveness || ResultsTable.IsStory(result)) return true;
+        bool isSweep = result is not { Curve: null, Committees: null } || (result.Arms is not [] && SweepTrend.HasLines(result));
+        return !result.NamesMetric && result.Subject is not AnswerSubject.Impact && !isSweep && !LoadText.Leads(result);
+    }
+
+    /// <summary>Puts the outcomes before a study's evidence, and before any ranking.</summary>
+    public Claims AddedTo(Claims study)
+    {
+        (Topic Topic, Prose? Text)[] told =
+        [
+            (Topic.Expectations, ExpectationText.Sentence(result)), .. Harms(), .. Differences(), .. Costs(),
+            .. Achieved(), (OfChain is Topic.Liveness ? OfChain : OfPlan, Absent()),
+            (Topic.Study, names.Unmarked()),
+        ];
+        IEnumerable<AnswerClaim> claims = told.Where(one => one.Text is not null).Select((one, i) =>
+            new AnswerClaim(one.Topic, i == 0 ? ClaimRank.Conclusion : ClaimRank.Qualifier, one.Text!)
+            { Place = ClaimPlace.Outcome });
+        Claims seeds = new(Topic.Study) { Caveats = [ContrastText.Evidence(null, result.Seeds)] };
+        return study with { Prepended = [.. claims, .. seeds.All], MayLead = true, CallsAbsent = Absent() is not null };
+    }
+
+    /// <summary>The outcomes that are graver than a stall, and the sets that had none of them.</summary>
+    private IEnumerable<(Topic, Prose?)> Harms()
+    {
+        Diagnostic[] harms = [.. outcomes.Told.Where(one => one.Rule.Rank < OutcomeRank.Stall)];
+        foreach (Diagnostic harm in harms)
+        {
+            if (!IsCountedByRole(harm))
+            {
+                Topic topic = harm.Rule == OtherOutcomes.HeldRollout ? Topic.Divergence : OfChain;
+                foreach (Prose sentence in sentences.Tell(harm)) yield return (topic, sentence);
+                continue;
+            }
+
+            yield return (Topic.Divergence,
+                DivergenceCounts.Of(result, names)?.Text() ?? DivergenceText.Conclusion(ArmText.ByLabel(result)));
+            yield return (Topic.Reason, ReasonText.WhyNodesDiverged(result));
+        }
+
+        // The counts of several sets have the calculated risks, and name the sets without a divergence.
+        if (result.Divergence is not null && (result.Sets.Count == 1 || !harms.Any(IsCountedByRole)))
+        {
+            foreach (string metric in result.Decides)
+                yield return (Topic.Divergence, new ReadoutCounts(result, names).CalculatedRisk(metric));
+        }
+
+        if (harms.All(IsCountedByRole)) yield break;
+        string? absence = harms is [var only] ? only.Rule.Absence : null;
+        yield return (OfChain, Spared(absence ?? "none of this happened", [.. harms.Select(one => one.Rule)]));
+    }
+
+    private bool IsCountedByRole(Diagnostic harm) => harm.Rule.Tally == Tally.DivergedRuns && result.Divergence is not null;
+
+    /// <summary>What tells sets apart that have the same outcomes.</summary>
+    private IEnumerable<(Topic, Prose?)> Differences()
+    {
+        if (DiffersInRecovery) yield return (Topic.Study, plan.Recovered(sentences));
+        if (!DiffersInRecovery || LargestDifference?.Metric != Recovery.Time.Name) yield return (Topic.Study, Difference());
+    }
+
+    private Prose? Difference()
+    {
+        if (LargestDifference is not { VersusBaseline: { } change } most) return null;
+        ResultCells cells = new(result);
+        string doubt = change.IsSignificant ? "" : $" (no verdict with {Count(result.Seeds, "seed")})";
+        return $"{(DiffersInRecovery ? "Otherwise, the" : "The")} sets differ most in {names.Metric(most.Metric)}"
+            + $"{MetricFormatter.Under(most.Condition, result)}: "
+            + Prose.Say($"{cells.Words(most.Metric, most.Set, most.Condition)} with {names.Set(most.Set)}, vs "
+            + $"{cells.Words(most.Metric, change.Reference, most.Condition)} with {names.Set(change.Reference)}{doubt}.");
+    }
+
+    /// <summary>The longest stall and pause, the wait, and the losses.</summary>
+    private IEnumerable<(Topic, Prose?)> Costs()
+    {
+        Diagnostic[] stalls = [.. outcomes.Told.Where(one => one.Rule.Rank is OutcomeRank.Stall)
+            .OrderByDescending(outcome => outcome.Occurrences.Max(one => one.Size?.Value))];
+        foreach (Prose sentence in stalls.SelectMany(sentences.Tell)) yield return (OfChain, sentence);
+        if (stalls is not [])
+            yield return (OfChain, Spared(OtherOutcomes.Stall.Absence, OtherOutcomes.Stall, OtherOutcomes.Pause));
+        foreach (Diagnostic loss in outcomes.Told.Where(one => one.Rule.Rank is OutcomeRank.Losses))
+        {
+            foreach (Prose sentence in sentences.Tell(loss)) yield return (Topic.Losses, sentence);
+            yield return (Topic.Losses, Spared(loss.Rule.Absence, loss.Rule));
+        }
+
+        foreach (Prose sentence in ToldWaits().SelectMany(one => one.Sentences(sentences)))
+            yield return (Topic.Study, sentence);
+    }
+
+    /// <summary>The tail shows a disturbance best, unless it falls on lost transactions. Without one, the median counts
+    /// too.</summary>
+    private IEnumerable<Waits> ToldWaits()
+    {
+        if (Waits.Find(result) is not [var median, var tail]) return [];
+        if (tail.Told.Any(wait => wait.Worst.Median.Never is not null))
+            return median.Told.Any(wait => wait.Worst.Median.Never is not null) ? [] : [median];
+        bool needsMedian = median.Told.All(wait => wait.Before is null) || median.Told.Any(wait => wait.After is not null);
+        Waits[] told = needsMedian ? [median, tail] : [tail];
+        return told.Where(one => one.Latency.Name != LargestDifference?.Metric || result.IsDisturbed);
+    }
+
+    private IEnumerable<(Topic, Prose?)> Achieved() => plan.Sentences(sentences)
+        .Append(DiffersInRecovery ? null : plan.Recovered(sentences)).Select(sentence => (OfPlan, sentence));
+
+    private Prose? Spared(string? absence, params FindingRule[] rules) =>
+        absence is not null && outcomes.Spared(rules) is [_, ..] spared
+            ? $"{MetricFormatter.Capitalized(absence)}{sentences.In(spared)}."
+            : null;
+
+    /// <summary>What no run had, as far as all of them would have shown it; null for nothing.</summary>
+    private string? Absent()
+    {
+        if (outcomes.All.Any(one => one.Severity is FindingSeverity.Error)) return null;
+        string?[] facts =
+        [
+            AbsenceOf(rule => rule.Rank is OutcomeRank.Stall) ?? AbsenceOf(rule => rule.Rank is OutcomeRank.Halt),
+            NoDivergence(), AbsenceOf(rule => rule.Rank is OutcomeRank.LostNodes),
+            AbsenceOf(rule => rule.Code is LossFindings.Code),
+        ];
+        string[] known = [.. facts.OfType<string>()];
+        return known is [] ? null : $"{MetricFormatter.Capitalized(Listed(known))}.";
+    }
+
+    private string? AbsenceOf(Func<FindingRule, bool> isMeant)
+    {
+        FindingRule[] rules = [.. FindingCatalogue.All.Concat(OtherOutcomes.All).Where(isMeant)];
+        bool isAbsent = result.Samples.Count > 0 && outcomes.Spared(rules).Length == result.Samples.Count;
+        return isAbsent ? rules.First(rule => rule.Absence is not null).Absence : null;
+    }
+
+    private string? NoDivergence()
+    {
+        if (result.Divergence?.Arms is not { } arms || arms.Any(arm => arm.ForkedRuns > 0)) return null;
+        if (arms.Any(arm => arm.RunsWithDivergence.Events + arm.NodesOutsideWindow > 0)) return null;
+        if (arms.Any(arm => arm.Unobserved > 0)) return "it is unknown whether nodes diverge, as some had not returned";
+        if (arms.Any(arm => arm.Halts.Count > 0)) return "no node diverged before the halt";
+        return plan.Unfinished is [] ? "no node diverged" : "no node had diverged yet";
+    }
+}

@@ -1,0 +1,147 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.Strings;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The table "What happened": a row for each outcome and warning, and a column for each set and condition.
+/// </summary>
+/// <param name="hasWaits">Whether the scenario names no metric.</param>
+internal sealed class OutcomeTable(Outcomes outcomes, bool hasWaits)
+{
+    public const string Name = "What happened";
+
+    /// <summary>With more columns, those without an outcome are left out. If that is not enough, each set shows its
+    /// worst condition, or else rows and columns swap.</summary>
+    private const int MostColumns = 8;
+
+    private readonly ScenarioResult result = outcomes.Result;
+    private readonly OutcomeRow[] rows = new OutcomeRows(outcomes).All(hasWaits);
+
+    private FindingScope[] Scopes => field ??= ShownScopes();
+
+    private IGrouping<string?, FindingScope>[] Sets => field ??= [.. Scopes.GroupBy(scope => scope.Set)];
+
+    private bool AreStored => result.Samples.SelectMany(sample => sample.Runs).All(Symptoms.AreStored);
+
+    private bool ShowsWorstConditions =>
+        Scopes.Length > MostColumns && Sets.Length is > 2 and <= MostColumns && result.RareCause is null;
+
+    /// <summary>Null if there are neither findings nor runs.</summary>
+    public KeyTable? Table()
+    {
+        string[] sentences = [.. outcomes.All.Where(one => !one.CountsRuns && one.Code.Length > 0)
+            .Select(one => $"{one.Text} [{one.Code}]")];
+        if (rows.Length + sentences.Length + result.Samples.Count == 0) return null;
+        KeyTable table = Cells() with { Title = Name, Sentences = sentences, Notes = [.. Notes().Distinct()] };
+        bool isHealthy = rows is [] && result.Runs > 0 && outcomes.All.All(one => one.Severity is FindingSeverity.Note);
+        string none = $"no problem {(AreStored ? "" : "was recorded ")}in {Count(result.Runs, "run")}";
+        return isHealthy ? table with { Caption = none } : table;
+    }
+
+    private FindingScope[] ShownScopes()
+    {
+        FindingScope[] affected = [.. rows.SelectMany(row => row.Cells.Keys).Distinct()];
+        FindingScope[] all = [.. result.Sets.SelectMany(result.SamplesOf).Select(one => one.Scope).Union(affected)];
+        return all.Length <= MostColumns ? all : [.. all.Intersect(affected)];
+    }
+
+    private KeyTable Cells()
+    {
+        KeyRow[] labels = [.. rows.Select(row => new KeyRow(row.Label) { IsPart = row.IsPart })];
+
+        // The rows of a single run need no counts.
+        if (rows.SelectMany(row => row.Cells.Values).All(one => one.Cell.Text is "")) return new("", labels, [], []);
+        string caption = result.Samples.Select(sample => sample.Runs.Count).Distinct().ToArray() is [var size]
+            ? Count(size, "run") + (result.Sets.Count > 1 ? " per set" : "")
+            : "by set";
+        if (ShowsWorstConditions)
+        {
+            return new KeyTable($"{caption}, under the set's worst condition for each outcome", labels,
+                [.. Sets.Select(set => Column(NameOf(set.Key), [.. set]))], []);
+        }
+
+        FindingScope[] scopes = [.. Sets.SelectMany(set => set)];
+        bool isBySet = result.Sets.Count > 1 && !scopes.Any(IsUntested)
+            && scopes.DistinctBy(scope => scope with { Set = null }).Count() == 1;
+        if (isBySet) caption += FindingText.Where(result, scopes[0]);
+        KeyColumn[] columns = [.. scopes.Select(scope => isBySet ? Column(NameOf(scope.Set), scope)
+            : Column(Heading(scope), scope) with { Group = NameOf(scope.Set) })];
+        KeyTable table = new(caption, labels, columns, []);
+        return columns.Length > MostColumns ? Swapped(table, scopes) : table;
+    }
+
+    private KeyTable Swapped(KeyTable table, FindingScope[] scopes) => table with
+    {
+        Rows = [.. table.Columns.Zip(scopes, RowOf)],
+        Columns = [.. table.Rows.Select((row, i) => new KeyColumn(
+            (row.IsPart ? "… " : "") + row.Label, [.. table.Columns.Select(column => column.Cells[i])]))],
+    };
+
+    /// <summary>Sets with several factors are grouped by the first, which keeps their labels short.</summary>
+    private KeyRow RowOf(KeyColumn column, FindingScope scope) =>
+        column.Group is "" && result.Sets.Count > 1 && SweepLabels.PartsOf(result, scope.Set!) is { Length: > 2 } parts
+            ? new KeyRow($"+{string.Join('+', parts[1..])}") { Group = parts[0] }
+            : new KeyRow(column.Heading) { Group = column.Group };
+
+    /// <summary>Of several scopes, an outcome and its parts show the one in which the outcome is gravest.</summary>
+    private KeyColumn Column(string heading, params FindingScope[] scopes)
+    {
+        List<KeyCell> cells = [];
+        FindingScope worst = scopes[0];
+        foreach (OutcomeRow row in rows)
+        {
+            if (!row.IsPart) worst = scopes.MaxBy(scope => row.Cells.GetValueOrDefault(scope)?.Gravity ?? 0)!;
+            cells.Add(row.Cells.GetValueOrDefault(worst)?.Cell ?? new KeyCell(row.Otherwise(worst)));
+        }
+
+        return new KeyColumn(heading, cells);
+    }
+
+    private string NameOf(string? set) => result.Sets.Count == 1 ? "" : SweepLabels.InFull(result, set!);
+
+    private bool IsUntested(FindingScope scope) => result.IsCancelled(scope.Set!, scope.Condition ?? "");
+
+    private string Heading(FindingScope scope)
+    {
+        if (result.RareCause is not null) return FindingText.Where(result, scope).Trim();
+        if (IsUntested(scope)) return $"{scope.Condition} ({OverrideText.NotTested})";
+        if (Scopes.Length == 1 && result.Samples.Count <= 1 && scope.Condition is null) return "";
+        string name = BugTable.Heading(result, scope.Condition ?? result.Conditions[0]);
+        return result.Sensitivity?.Combined.FirstOrDefault(one => string.Join(',', one.Variants) == name)?.Name
+            ?? name.Replace(",", " with ");
+    }
+
+    private IEnumerable<string> Notes()
+    {
+        if (Unaffected() is { } others) yield return others;
+        if (!AreStored) yield return $"The signs of some problems are {SymptomText.NotStored} in these runs.";
+        if (rows.Any(row => row.IsLowerBound))
+            yield return "≥ Lower bound: the run, a halt or time compression hides the rest, or kinds may overlap.";
+        foreach (string remark in outcomes.All.Where(one => one.CountsRuns).SelectMany(Remarks)) yield return remark;
+        if (outcomes.All.Where(one => one.Fails).Select(one => one.Code).Distinct().ToArray() is [_, ..] codes)
+            yield return $"The scenario fails because of: {string.Join(", ", codes)}.";
+        if (result.Status > result.SelectedStatus)
+            yield return "The exit code ignores the cached runs that this command did not select.";
+    }
+
+    private static IEnumerable<string> Remarks(Diagnostic finding) =>
+        finding.IsLate ? ["No rate counts what happened after the counted period."] : finding.Rule.Remarks(finding);
+
+    /// <summary>Says that the sets and conditions without a column had no outcome; null if there are none.</summary>
+    private string? Unaffected()
+    {
+        FindingScope[] left = [.. result.Samples.Select(one => one.Scope).Except(Scopes).Where(one => !IsUntested(one))];
+        if (ShowsWorstConditions) left = [.. left.Where(scope => !Sets.Any(set => set.Key == scope.Set))];
+        if (rows is [] || left is []) return null;
+        HashSet<string?> affected =
+            [.. Sets.Select(set => set.Key), .. result.OverriddenConditions.Select(one => one.Set)];
+        ILookup<bool, string> isClean = left.GroupBy(scope => scope.Set!)
+            .ToLookup(set => !affected.Contains(set.Key), set => NameOf(set.Key));
+        List<string> names = [.. isClean[true]];
+        if (names.Count > FindingText.MostNamed) names = [$"The other {Count(names.Count, "set")}"];
+        if (isClean[false].Any()) names.Add($"{(names is [] ? "The" : "the")} cases that are not listed");
+        string among = result.Runs < result.PlannedRuns ? " in the runs that have a result" : "";
+        return $"{Joined(names, "and")} showed none of these{among}.";
+    }
+}

@@ -1,0 +1,74 @@
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>What happened in a result's runs: its findings and the other outcomes, by the sets that answers name.
+/// </summary>
+internal sealed class Outcomes
+{
+    /// <summary>A size differs from one that is smaller by more than this factor.</summary>
+    private const double SizeFactor = 1.25;
+
+    /// <param name="result">The result, with the labels of its arms.</param>
+    public Outcomes(ScenarioResult result, IEnumerable<Diagnostic> findings)
+    {
+        IEnumerable<Diagnostic> all = findings.Concat(FindingCatalogue.Detect(OtherOutcomes.All, result, false));
+        (Result, Diagnostic[] scoped) = ProblemScopes.Of(result, all);
+        All = [.. ProblemRows.InOrder(scoped)
+            .OrderBy(one => (one.Severity is not FindingSeverity.Error, one.Rule.Rank is null, one.Rule.Rank,
+                one.Rule.Tally is null))];
+    }
+
+    /// <summary>The result with the sets that the outcomes count, such as the mechanisms of orderings.</summary>
+    public ScenarioResult Result { get; }
+
+    /// <summary>Errors, then outcomes from the gravest, and then the other findings.</summary>
+    public IReadOnlyList<Diagnostic> All { get; }
+
+    /// <summary>The outcomes that no other one explains, each with only those occurrences.</summary>
+    public IReadOnlyList<Diagnostic> Told => field ??=
+    [
+        .. from outcome in All
+           where outcome is { CountsRuns: true, Rule.Rank: not null }
+           let own = outcome.Occurrences.Where(one => !IsExplained(outcome.Rule, one)).ToArray()
+           where own.Length > 0
+           select outcome with { Occurrences = own },
+    ];
+
+    /// <summary>The gravest outcome that some set lacks, or has at another size; null if the sets fared alike.
+    /// </summary>
+    public Diagnostic? FirstDifference => Told.FirstOrDefault(outcome => outcome.Occurrences
+        .GroupBy(one => Result.AsSampled(one.Scope).Condition).Any(sets =>
+            sets.DistinctBy(one => one.Scope.Set).Count() < Result.Sets.Count || BySize(sets).Count > 1));
+
+    /// <summary>Groups occurrences whose sizes are about equal, the largest first. Those without one stay together.
+    /// </summary>
+    public static List<List<Occurrence>> BySize(IEnumerable<Occurrence> all) => Grouped(
+        all.OrderByDescending(one => one.Size?.Value), (top, one) => top.Size?.Value > SizeFactor * one.Size?.Value);
+
+    /// <summary>Splits a sorted list wherever an item differs from the first of its group.</summary>
+    public static List<List<T>> Grouped<T>(IEnumerable<T> sorted, Func<T, T, bool> differ)
+    {
+        List<List<T>> groups = [];
+        foreach (T item in sorted)
+        {
+            if (groups is [] || differ(groups[^1][0], item)) groups.Add([]);
+            groups[^1].Add(item);
+        }
+
+        return groups;
+    }
+
+    /// <summary>The sets and conditions that are known to have none of some outcomes.</summary>
+    public ScopedRuns[] Spared(IReadOnlyCollection<FindingRule> rules)
+    {
+        // A halt or an error ends the observation, and so hides whatever might have followed.
+        HashSet<FindingScope> affected = [.. All.Where(one => rules.Contains(one.Rule) || one.Rule.Rank <= OutcomeRank.Halt)
+            .SelectMany(outcome => outcome.Occurrences, (_, one) => Result.AsSampled(one.Scope))];
+        return [.. Result.Samples.Where(sample =>
+            !affected.Contains(sample.Scope) && rules.All(rule => sample.Runs.All(rule.CanShow)))];
+    }
+
+    private static bool IsExplained(FindingRule rule, Occurrence one) =>
+        one.IsConsequence || one.IsExplained || one.FollowsDivergence || rule.IsRetold(one);
+}

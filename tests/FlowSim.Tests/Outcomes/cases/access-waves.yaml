@@ -1,0 +1,17 @@
+# opens: The p99 time to seal rose from 1\d s to [12](\.\d)? min
+# says: Nothing stalled
+format: 2
+scenarios:
+- name: access-waves
+  question: What do users see in a rolling upgrade of access nodes?
+  profile: mainnet-2026
+  nodes: {consensus: 4, collection: 4, execution: 3, verification: 4, access: 8}
+  pipeline:
+    workload: {rate: 1.6}
+  seeds: [1]
+  upgrade-study:
+    strategies: [rolling]
+    change: {chunks-affected: 0%}
+    rollout:
+      roles: [access]
+    operators: {downtime: 2m}

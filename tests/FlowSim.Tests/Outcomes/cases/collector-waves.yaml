@@ -1,0 +1,28 @@
+# opens: Collection stalled
+# says: No transaction was lost with one-at-a-time
+# says: were refused or lost with [^.]*quarter
+# says: were refused or lost with [^.]*all-at-once
+format: 2
+scenarios:
+- name: collector-waves
+  question: Does a rolling upgrade of collection nodes lose transactions?
+  profile: mainnet-2026
+  nodes: {consensus: 4, collection: 12, execution: 3, verification: 4, access: 2}
+  pipeline:
+    workload: {rate: 5}
+  seeds: 1..2
+  upgrade-study:
+    strategies: [rolling]
+    change: {chunks-affected: 0%}
+    rollout:
+      roles: [collection]
+      waves: 1
+    operators: {downtime: 30s}
+  sets:
+  - name: one-at-a-time
+    upgrade-study:
+      rollout: {max-offline: 1%, wait-for: caught-up}
+  - {name: quarter}
+  - name: all-at-once
+    upgrade-study:
+      rollout: {max-offline: 100%}

@@ -1,0 +1,27 @@
+# opens: Nodes crashed repeatedly on a bug
+# says: Execution stalled for 4\.\d min, because a bug crashed nodes[^.]*resumed
+# never: from \d|stayed near
+format: 2
+scenarios:
+- name: crash-fix
+  question: Does a fixed release end a halt in which all execution nodes crash?
+  profile: mainnet-2026
+  nodes: {consensus: 4, collection: 1, execution: 3, verification: 3, access: 1}
+  seeds: [1]
+  upgrade:
+    images:
+    - name: broken
+      version: 0.13.2
+      bugs:
+      - {name: rounding, chance: 1, effect: crash, from-height: 100}
+    - {name: fixed, version: 0.13.3}
+    operators: {downtime: 10s}
+    rollouts:
+    - image: fixed
+      of: {role: execution}
+      from: 5m
+      window: 30s
+    - image: fixed
+      of: {role: verification}
+      from: 5m
+      window: 30s

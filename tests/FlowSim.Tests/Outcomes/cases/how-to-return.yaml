@@ -1,0 +1,62 @@
+# opens: Nodes diverged with wipe
+# says: calculated risk: 100%
+# says: No node diverged with new-image or old-image
+# says: the new image executed blocks that belong to the old rules
+format: 2
+scenarios:
+- name: how-to-return
+  question: How should a node that missed an HCU return?
+  profile: mainnet-2026
+  nodes: {consensus: 4, collection: 1, execution: 4, verification: 3, access: 1}
+  seeds: [1]
+  protocol:
+    governance:
+    - {at: 0s, freeze-period: 10}
+    - at: 5s
+      version-boundary: {height: 100, version: 0.43.0}
+  upgrade:
+    strategy: {name: hcu, verifiers: like-execution}
+    images:
+    - {name: old, version: 0.42.0}
+    - name: new
+      version: 0.43.0
+      behaviours:
+      - {name: fees, sensitivity: 10%}
+    operators: {downtime: 10s, swap-delay: 5s}
+    releases:
+    - {at: 10s, image: new}
+  faults:
+  - crash:
+      nodes: [execution-004]
+    during: 30s..4m
+  sets:
+  - name: new-image
+    upgrade:
+      mistakes:
+      - act: clone-database
+        from: execution-001
+        image: new
+        of:
+          nodes: [execution-004]
+        at: 230s
+  - name: old-image
+    upgrade:
+      mistakes:
+      - act: clone-database
+        from: execution-001
+        of:
+          nodes: [execution-004]
+        at: 230s
+  - name: wipe
+    faults:
+    - crash:
+        nodes: [execution-004]
+      loses: everything
+      during: 30s..4m
+    upgrade:
+      mistakes:
+      - act: stage
+        image: new
+        of:
+          nodes: [execution-004]
+        at: 230s

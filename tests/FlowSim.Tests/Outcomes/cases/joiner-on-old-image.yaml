@@ -1,0 +1,26 @@
+# opens: Nodes diverged
+# says: old-image: \d of 8 runs \(only verification nodes\)
+# says: new-image: \d of 8 runs \(execution nodes in 4\)
+# says: stuck for good[^.]* with old-image \(1 execution node
+format: 2
+scenarios:
+- name: joiner-on-old-image
+  question: An HCU is announced before an epoch switchover, and an execution node joins at that epoch on the old image. Does
+    it diverge?
+  profile: mainnet-2026
+  nodes: {consensus: 7, collection: 4, execution: 7, verification: 6, access: 3}
+  pipeline:
+    workload: {rate: 1.6}
+  seeds: 1..8
+  upgrade-study:
+    strategies: [hcu]
+    change: {chunks-affected: 2%}
+    rollout: {across: epoch-switchover, roles: execution-and-verification}
+    verifiers: by-operator
+    drain: {window: 10s}
+    joiners: {share: 10%, on-old-image: 100%}
+  sets:
+  - {name: old-image}
+  - name: new-image
+    upgrade-study:
+      joiners: {on-old-image: 0%}

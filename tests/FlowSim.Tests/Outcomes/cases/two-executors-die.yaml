@@ -1,0 +1,18 @@
+# opens: The median time to seal (was|reached|stayed near) (9\.\d+|10) s
+# says: Nothing stalled
+format: 2
+scenarios:
+- name: two-executors-die
+  question: Does sealing survive the loss of the nodes that executed a block first?
+  profile: mainnet-2026
+  nodes: {consensus: 4, collection: 1, execution: 4, verification: 4, access: 1}
+  faults:
+  - slow-node: {factor: 5}
+    of: {group: slow, role: execution, count: 2}
+    during: 0s..60s
+  - crash:
+      role: execution
+      except: [slow]
+    during: 60s..
+  duration: 4m
+  seeds: [1]
