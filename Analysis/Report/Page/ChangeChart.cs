@@ -9,7 +9,8 @@ internal static class ChangeChart
     public const string Name = ImpactCsv.Name, Tab = "Over time", UnfinishedAxis = "unfinished (%)";
 
     /// <summary>Null if no run is disturbed or has a switchover.</summary>
-    public static TimeCharts? Of(ScenarioResult result)
+    /// <param name="only">The latency to draw; null for those that the answer is about.</param>
+    public static TimeCharts? Of(ScenarioResult result, string? only = null)
     {
         if (!LatencySubject.DescribesSets(result) && result.Subject is not AnswerSubject.Tune) return null;
         TimeChart[] charts =
@@ -17,7 +18,7 @@ internal static class ChangeChart
             .. from sets in result.Samples.GroupBy(sample => sample.Scope.Condition ?? result.Conditions[0])
                where Disturbances(sets).Any() || Switchovers(sets).Any()
                from chart in TimeCharts.InGroups(
-                   result, sets.Key, sets, set => set.Scope.Set!, some => Chart(result, sets.Key, some))
+                   result, sets.Key, sets, set => set.Scope.Set!, some => Chart(result, sets.Key, some, only))
                where chart.Lines is not []
                select chart,
         ];
@@ -40,10 +41,11 @@ internal static class ChangeChart
     }
 
     /// <summary>A pane for each latency, and below it one for its unfinished waits.</summary>
-    private static TimeChart Chart(ScenarioResult result, string condition, ScopedRuns[] sets)
+    private static TimeChart Chart(ScenarioResult result, string condition, ScopedRuns[] sets, string? only)
     {
         ScopedRuns[] tested = Array.FindAll(sets, set => !result.IsCancelled(set.Scope.Set!, condition));
-        TimeChart[] panes = [.. Courses(result, sets).SelectMany(course => Panes(result, condition, course, tested))];
+        TimeChart[] panes =
+            [.. Courses(result, sets, only).SelectMany(course => Panes(result, condition, course, tested))];
         if (panes is []) return new("", "", 0, 0, []);
         TimeBand[] bands = [.. Disturbances(tested), .. Switchovers(tested)];
         double end = panes.Select(pane => pane.Until).Concat(bands.Select(band => band.Until)).Max();
@@ -58,10 +60,11 @@ internal static class ChangeChart
         string NameOf(ScopedRuns set) => Series.LabelOf(result, set.Scope.Set!);
     }
 
-    private static IEnumerable<LatencyCourse> Courses(ScenarioResult result, ScopedRuns[] sets)
+    private static IEnumerable<LatencyCourse> Courses(ScenarioResult result, ScopedRuns[] sets, string? only)
     {
         bool hasWaits = sets.SelectMany(set => set.Runs)
             .All(run => run.Periods?.Curves is not null && !LatencyCourse.MixesInUnfinished(run));
+        if (only is not null) return hasWaits ? [LatencyCourse.Of(only)] : [];
         IEnumerable<LatencyCourse> courses = hasWaits
             ? LatencySubject.Latencies(result).Select(LatencyCourse.Of)
             : Enum.GetValues<ChangeMeasure>().Select(LatencyCourse.Of);

@@ -17,6 +17,7 @@ internal static class MainPicture
     {
         if (ResultsTable.IsStory(result) && RunPicture.Draw(runs.Worst()) is { } run) return run;
         if (overview.OfSweep is { } curve) return curve;
+        if (OutcomeAnswer.Applies(result) && OfFirstOutcome(result, runs) is { } outcome) return outcome;
         if (result.Limitations is { } orderings) return DivergencePicture.Draw(result.Scenario, orderings);
         if (ReadoutLeads.IsAboutDivergence(result) && DivergencePicture.Draw(result, runs) is { } seeds) return seeds;
         if (overview.Charts.OfType<TimeCharts>().FirstOrDefault(chart => chart.Name is SchedulePicture.Tab) is { } both)
@@ -24,6 +25,18 @@ internal static class MainPicture
         Panel? leading = overview.Charts.FirstOrDefault(chart =>
             chart is not (Settings or Curves { IsZeroByConstruction: true }));
         return (leading is Intervals ? StagesOfOneSet(result) : null) ?? Deciding(leading);
+    }
+
+    /// <summary>The squares if the gravest outcome is one that they show, and otherwise the wait over time. Null if
+    /// the sets' metrics tell them apart, or the runs have no such wait.</summary>
+    private static Panel? OfFirstOutcome(ScenarioResult result, RecordedRuns runs)
+    {
+        ScenarioResult labelled = new ArmLabels(result).Labelled();
+        Outcomes outcomes = new(labelled, FindingCatalogue.Of(labelled, isShort: true));
+        if (outcomes.Told is [{ Rule.Rank: <= OutcomeRank.Divergence }, ..] && result.Divergence is not null)
+            return DivergencePicture.Draw(result, runs);
+        if (outcomes.Told is [] && new OutcomeAnswer(outcomes).ComparesMetrics && result.Divergence is null) return null;
+        return result.IsDisturbed && Waits.Find(result) is [_, var tail] ? ChangeChart.Of(result, tail.Latency.Name) : null;
     }
 
     /// <summary>One set has nothing to compare its latency with, so its stages say more than its value.</summary>
