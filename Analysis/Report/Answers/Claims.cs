@@ -121,8 +121,8 @@ internal sealed record Claims(Topic Topic)
     /// <summary>Whether its conclusion answers the scenario's question, if no earlier topic's does.</summary>
     public bool MayLead { get; init; } = true;
 
-    /// <summary>Whether it says that something did not happen, which few seeds cannot show.</summary>
-    public bool CallsAbsent { get; init; }
+    /// <summary>Whether it calls something absent, or has a verdict that more seeds could qualify.</summary>
+    public bool DependsOnSeeds { get; init; }
 
     /// <summary>The sets that the conclusion speaks well of.</summary>
     public IReadOnlyList<string> Favoured { get; init; } = [];

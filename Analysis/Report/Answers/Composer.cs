@@ -38,7 +38,7 @@ internal static class Composer
 
         // Advice on the seeds that a verdict needs has another rank, and stays.
         AnswerClaim Needed(AnswerClaim claim) =>
-            claim is { Rank: ClaimRank.Caveat, Label: ContrastText.Seeds } && !all.Any(topic => topic.CallsAbsent)
+            claim is { Rank: ClaimRank.Caveat, Label: ContrastText.Seeds } && !all.Any(topic => topic.DependsOnSeeds)
                 ? claim with { Place = ClaimPlace.Details }
                 : claim;
 

@@ -24,7 +24,8 @@ internal static class NextSteps
         }
         else if (outcomes is not null)
         {
-            if (outcomes.Differing is { } metric) yield return new("verdict", $"write 'decides: [{metric}]' in the scenario");
+            if (outcomes.Differing is { } metric)
+                yield return new("verdict", $"write 'decides: [{metric}]' in the scenario");
         }
         else if (levels.Append(result).Select(Forecast).MaxBy(one => one?.Seeds ?? (one is null ? -1 : 0)) is { } open)
         {

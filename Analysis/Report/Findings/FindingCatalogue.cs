@@ -205,7 +205,7 @@ public static class FindingCatalogue
             SymptomFindings.Of(SymptomKind.StuckNodes, UpgradeFindings.StuckNodes),
             text => text.InRuns("Nodes got stuck for good"),
             "A node stopped working and never recovered, although the network was live.")
-        { Rank = OutcomeRank.LostNodes, Reason = CrashText.WhyStuck },
+        { Rank = OutcomeRank.LostNodes, Reason = some => CrashText.WhyStuck(some.SelectMany(one => one.Runs)) },
         new("nodes-behind", "Nodes fell behind and did not catch up", Warning,
             SymptomFindings.Of(SymptomKind.NodesBehind),
             text => text.InRuns("Nodes fell behind and did not catch up"),

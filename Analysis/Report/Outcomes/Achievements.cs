@@ -45,7 +45,8 @@ internal sealed class Achievements(ScenarioResult result)
 
     public IEnumerable<Prose> Sentences(OutcomeSentences where)
     {
-        if (Activations is [_, ..] activations) yield return $"The upgrade activated {Times("at", activations, where)}.";
+        if (Activations is [_, ..] activations)
+            yield return $"The upgrade activated {Times("at", activations, where)}.";
         (string What, Func<ScopedRuns, Measurement, bool> IsIn)[] goals =
         [
             ("the upgrade activated", (sample, run) => Activations is [] && Activates(sample, run)),
@@ -58,7 +59,7 @@ internal sealed class Achievements(ScenarioResult result)
             Dictionary<FindingScope, RunCount> counts = result.Samples.Select(sample => (sample.Scope,
                     Count: new RunCount(sample.Runs.Count(run => isIn(sample, run)), sample.Runs.Count, null)))
                 .Where(one => one.Count.Runs > 0).ToDictionary();
-            if (counts.Count == result.Samples.Count && counts.Values.All(count => count.Share == 1)) everywhere.Add(what);
+            if (counts.Values.Count(count => count.Share == 1) == result.Samples.Count) everywhere.Add(what);
             else if (counts.Count > 0) yield return $"{MetricFormatter.Capitalized(what)}{where.In(counts, false)}.";
         }
 

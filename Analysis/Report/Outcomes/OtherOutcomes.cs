@@ -38,7 +38,8 @@ internal static class OtherOutcomes
         Rank = OutcomeRank.Losses,
         Mention = Mention.IfGravest,
         Size = new OutcomeSize("scripts in the worst run", ""),
-        Clause = some => Say($"{LargestOf(some)} scripts{(some.Sum(one => one.Evidence.Runs) > 1 ? " per run" : "")} failed"),
+        Clause = some =>
+            Say($"{LargestOf(some)} scripts{(some.Sum(one => one.Evidence.Runs) > 1 ? " per run" : "")} failed"),
         Reason = _ => ", as no node that clients reached could execute them",
         Absence = "no script failed",
         CanShow = run => run[FailedScriptCount] is not null && run.Clock is null,
@@ -55,7 +56,8 @@ internal static class OtherOutcomes
         where runs.Length > 0
         select new Occurrence(sample.Scope, new(runs.Length, sample.Runs.Count)) { Runs = runs };
 
-    public static Prose LargestOf(IEnumerable<Occurrence> some) => Figure.Largest(some.Select(one => one.Size!)).Plainly;
+    public static Prose LargestOf(IEnumerable<Occurrence> some) =>
+        Figure.Largest(some.Select(one => one.Size!)).Plainly;
 
     private static FindingRule Rule(string label, Func<ScenarioResult, IEnumerable<Occurrence>> detect) =>
         new("", label, FindingSeverity.Warning, detect, text => text.InRuns(label), "");
@@ -76,8 +78,8 @@ internal static class OtherOutcomes
             Rank = OutcomeRank.Stall,
             Size = new OutcomeSize(null, "for "),
             KindOf = one => NameOf(one.Longest!.Stage),
-            Clause = some => Say($"{Joined(some.Select(one => NameOf(one.Longest!.Stage)).Distinct(), "or")} {verb} for ")
-                + LargestOf(some),
+            Clause = some => Joined(some.Select(one => NameOf(one.Longest!.Stage)).Distinct(), "or")
+                + Say($" {verb} for {LargestOf(some)}"),
             CanShow = run => run.Disruptions is not null && (isPlanned || !RealLengths.MayHideBackOff(run)),
         };
 

@@ -12,14 +12,14 @@ internal sealed class OutcomeAnswer
     private readonly Outcomes outcomes;
     private readonly ScenarioResult result;
     private readonly ReadoutNames names;
-    private readonly OutcomeSentences sentences;
+    private readonly OutcomeSentences sentences, denials;
     private readonly Achievements plan;
 
     public OutcomeAnswer(Outcomes outcomes)
     {
         (this.outcomes, result) = (outcomes, outcomes.Result);
         names = new ReadoutNames(result);
-        sentences = new OutcomeSentences(result, names);
+        (sentences, denials) = (new(result, names), new(result, names, denies: true));
         plan = new Achievements(result);
     }
 
@@ -34,8 +34,8 @@ internal sealed class OutcomeAnswer
         {
             if (result.Divergence is not null && outcomes.FirstDifference?.Rule.Tally is { } tally) return tally.Metric;
             if (DiffersInRecovery) return Recovery.Time.Name;
-            return LargestDifference?.Metric ?? Waits.Find(result).Reverse().Select(one => one.Contrasted?.Metric)
-                .FirstOrDefault(metric => metric is not null);
+            return LargestDifference?.Metric ?? WaitQuantile.Find(result).Reverse()
+                .Select(one => one.Contrasted?.Metric).FirstOrDefault(metric => metric is not null);
         }
     }
 
@@ -58,7 +58,8 @@ internal sealed class OutcomeAnswer
         if (result is not { Kind: <= StudyKind.Divergence, Estimates.Count: > 0, Scoreboard.Count: 0 }) return false;
         if (result is not { HaltRisk: null, RuleRollouts: null } || !LatencySubject.DescribesSets(result)) return false;
         if (result.Subject is AnswerSubject.Liveness || ResultsTable.IsStory(result)) return true;
-        bool isSweep = result is not { Curve: null, Committees: null } || (result.Arms is not [] && SweepTrend.HasLines(result));
+        bool isSweep = result is not { Curve: null, Committees: null }
+            || (result.Arms is not [] && SweepTrend.HasLines(result));
         return !result.NamesMetric && result.Subject is not AnswerSubject.Impact && !isSweep && !LoadText.Leads(result);
     }
 
@@ -75,7 +76,8 @@ internal sealed class OutcomeAnswer
             new AnswerClaim(one.Topic, i == 0 ? ClaimRank.Conclusion : ClaimRank.Qualifier, one.Text!)
             { Place = ClaimPlace.Outcome });
         Claims seeds = new(Topic.Study) { Caveats = [ContrastText.Evidence(null, result.Seeds)] };
-        return study with { Prepended = [.. claims, .. seeds.All], MayLead = true, CallsAbsent = Absent() is not null };
+        return study with
+        { Prepended = [.. claims, .. seeds.All], MayLead = true, DependsOnSeeds = Absent() is not null };
     }
 
     /// <summary>The outcomes that are graver than a stall, and the sets that had none of them.</summary>
@@ -108,13 +110,15 @@ internal sealed class OutcomeAnswer
         yield return (OfChain, Spared(absence ?? "none of this happened", [.. harms.Select(one => one.Rule)]));
     }
 
-    private bool IsCountedByRole(Diagnostic harm) => harm.Rule.Tally == Tally.DivergedRuns && result.Divergence is not null;
+    private bool IsCountedByRole(Diagnostic harm) =>
+        harm.Rule.Tally == Tally.DivergedRuns && result.Divergence is not null;
 
     /// <summary>What tells sets apart that have the same outcomes.</summary>
     private IEnumerable<(Topic, Prose?)> Differences()
     {
         if (DiffersInRecovery) yield return (Topic.Study, plan.Recovered(sentences));
-        if (!DiffersInRecovery || LargestDifference?.Metric != Recovery.Time.Name) yield return (Topic.Study, Difference());
+        if (!DiffersInRecovery || LargestDifference?.Metric != Recovery.Time.Name)
+            yield return (Topic.Study, Difference());
     }
 
     private Prose? Difference()
@@ -125,7 +129,8 @@ internal sealed class OutcomeAnswer
         return $"{(DiffersInRecovery ? "Otherwise, the" : "The")} sets differ most in {names.Metric(most.Metric)}"
             + $"{MetricFormatter.Under(most.Condition, result)}: "
             + Prose.Say($"{cells.Words(most.Metric, most.Set, most.Condition)} with {names.Set(most.Set)}, vs "
-            + $"{cells.Words(most.Metric, change.Reference, most.Condition)} with {names.Set(change.Reference)}{doubt}.");
+            + $"{cells.Words(most.Metric, change.Reference, most.Condition)} with {names.Set(change.Reference)}"
+            + $"{doubt}.");
     }
 
     /// <summary>The longest stall and pause, the wait, and the losses.</summary>
@@ -148,13 +153,14 @@ internal sealed class OutcomeAnswer
 
     /// <summary>The tail shows a disturbance best, unless it falls on lost transactions. Without one, the median counts
     /// too.</summary>
-    private IEnumerable<Waits> ToldWaits()
+    private IEnumerable<WaitQuantile> ToldWaits()
     {
-        if (Waits.Find(result) is not [var median, var tail]) return [];
+        if (WaitQuantile.Find(result) is not [var median, var tail]) return [];
         if (tail.Told.Any(wait => wait.Worst.Median.Never is not null))
             return median.Told.Any(wait => wait.Worst.Median.Never is not null) ? [] : [median];
-        bool needsMedian = median.Told.All(wait => wait.Before is null) || median.Told.Any(wait => wait.After is not null);
-        Waits[] told = needsMedian ? [median, tail] : [tail];
+        bool needsMedian = median.Told.All(wait => wait.Before is null)
+            || median.Told.Any(wait => wait.After is not null);
+        WaitQuantile[] told = needsMedian ? [median, tail] : [tail];
         return told.Where(one => one.Latency.Name != LargestDifference?.Metric || result.IsDisturbed);
     }
 
@@ -163,7 +169,7 @@ internal sealed class OutcomeAnswer
 
     private Prose? Spared(string? absence, params FindingRule[] rules) =>
         absence is not null && outcomes.Spared(rules) is [_, ..] spared
-            ? $"{MetricFormatter.Capitalized(absence)}{sentences.In(spared)}."
+            ? MetricFormatter.Capitalized(absence) + $"{denials.In(spared)}."
             : null;
 
     /// <summary>What no run had, as far as all of them would have shown it; null for nothing.</summary>

@@ -38,16 +38,17 @@ internal sealed class OutcomeRows(Outcomes outcomes)
         IEnumerable<OutcomeRow> rows = outcomes.All.Where(one => one.CountsRuns).SelectMany(OfOutcome);
         if (!hasWaits) return [.. rows];
         Achievements plan = new(result);
-        IEnumerable<OutcomeRow> times = Waits.Find(result).SelectMany(OfWaits)
+        IEnumerable<OutcomeRow> times = WaitQuantile.Find(result).SelectMany(OfWaits)
             .Append(OfTimes("Time of the activation", plan.Activations))
             .Append(OfTimes("Return to the epoch's schedule", plan.Recoveries));
         return [.. rows, .. times.Where(row => row.Cells.Count > 0)];
     }
 
-    private static IEnumerable<OutcomeRow> OfWaits(Waits waits)
+    private static IEnumerable<OutcomeRow> OfWaits(WaitQuantile waits)
     {
         string period = waits.Each.Any(wait => RunPeriods.Has(wait.Worst.Metric)) ? ", worst period" : "";
-        yield return OfTimes(MetricFormatter.Capitalized(waits.Latency.Called) + period, waits.Each.Select(one => one.Worst));
+        string label = MetricFormatter.Capitalized(waits.Latency.Called) + period;
+        yield return OfTimes(label, waits.Each.Select(one => one.Worst));
         yield return OfTimes("before the disturbance", waits.Each.Select(one => one.Before)) with { IsPart = true };
         yield return OfTimes("after the recovery", waits.Each.Select(one => one.After)) with { IsPart = true };
     }
@@ -84,7 +85,8 @@ internal sealed class OutcomeRows(Outcomes outcomes)
 
     private OutcomeRow OfSizes(string label, Diagnostic outcome, Func<Occurrence, string> remark) => new(label,
         outcome.Occurrences.GroupBy(one => result.AsSampled(one.Scope), (_, own) => own.MaxBy(one => one.Size!.Value)!)
-            .ToDictionary(one => result.AsSampled(one.Scope), one => CellOf(one.Size!, remark(one), one.Longest?.Run.Key)),
+            .ToDictionary(one => result.AsSampled(one.Scope),
+                one => CellOf(one.Size!, remark(one), one.Longest?.Run.Key)),
         scope => CanShow(outcome, scope) ? SymptomText.None : Unknown);
 
     private OutcomeCell CellOf(ProblemRow row, RunCount count)

@@ -6,7 +6,8 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>Says what happened, in which runs, and why. Sets that fared alike share a sentence.</summary>
 /// <param name="names">Names the sets of one Answer.</param>
-internal sealed class OutcomeSentences(ScenarioResult result, ReadoutNames names)
+/// <param name="denies">Whether the places follow a negation.</param>
+internal sealed class OutcomeSentences(ScenarioResult result, ReadoutNames names, bool denies = false)
 {
     private const int Most = FindingText.MostNamed;
 
@@ -45,7 +46,7 @@ internal sealed class OutcomeSentences(ScenarioResult result, ReadoutNames names
             .OrderByDescending(scope => counts[scope].Share).GroupBy(scope => PlaceOf(scope, counts, countsAll))];
         if (places is [var worst, ..] && places.Length > Most)
             return $"{With(places.SelectMany(same => same))}; at worst{worst.Key.Runs}{With(worst)}{worst.Key.Where}";
-        return string.Join("; and", places.GroupBy(same => same.Key.Where).Select(Under));
+        return string.Join(denies ? ", or" : "; and", places.GroupBy(same => same.Key.Where).Select(Under));
 
         // After several counts, their condition would seem to be only the last one's.
         string Under(IGrouping<string, IGrouping<(string Runs, string Where), FindingScope>> condition)
@@ -70,7 +71,7 @@ internal sealed class OutcomeSentences(ScenarioResult result, ReadoutNames names
         string where = alike.Length switch
         {
             <= 1 => FindingText.Where(result, scope),
-            _ when alike.Length == all.Length => " under every condition",
+            _ when alike.Length == all.Length => denies ? " under any condition" : " under every condition",
             2 => string.Join(" and", alike),
             _ => Invariant($" under each of {alike.Length} conditions"),
         };
@@ -82,7 +83,8 @@ internal sealed class OutcomeSentences(ScenarioResult result, ReadoutNames names
     /// <summary>What follows the runs: the nodes concerned, the cause, and how it ended.</summary>
     private static Prose Sequel(FindingRule rule, Occurrence[] own)
     {
-        bool hasDetail = own is [{ Detail: not null, Label: null, IsTrendOnly: false }] && rule.Clause?.Invoke(own) is null;
+        bool hasDetail = own is [{ Detail: not null, Label: null, IsTrendOnly: false }]
+            && rule.Clause?.Invoke(own) is null;
         return (hasDetail ? Prose.Say($" ({own[0].Detail})") : "")
             + (rule.Reason?.Invoke(own) ?? AffectedRuns.Because(rule, own)) + rule.Ending?.Invoke(own);
     }
@@ -93,7 +95,8 @@ internal sealed class OutcomeSentences(ScenarioResult result, ReadoutNames names
     {
         OutcomeSize? size = outcome.Rule.Size;
         List<List<Occurrence>> bySize = size is null ? [[.. some]] : Outcomes.BySize(some);
-        if (bySize.Count > Most) bySize = [.. bySize[..(Most - 1)], [.. bySize[(Most - 1)..].SelectMany(same => same)]];
+        if (bySize.Count > Most)
+            bySize = [.. bySize[..(Most - 1)], [.. bySize[(Most - 1)..].SelectMany(same => same)]];
         Prose what = ProblemLabels.Describe(result, outcome, [.. bySize[0].Select(one => one with { Detail = null })]);
         if (outcome.IsLate) what = LateFindings.Label(what.Text);
         if (ProblemLabels.IsOfOneRun(result)) what += ProblemLabels.Onset(outcome.Rule, some);

@@ -131,7 +131,8 @@ internal sealed class OutcomeTable(Outcomes outcomes, bool hasWaits)
     /// <summary>Says that the sets and conditions without a column had no outcome; null if there are none.</summary>
     private string? Unaffected()
     {
-        FindingScope[] left = [.. result.Samples.Select(one => one.Scope).Except(Scopes).Where(one => !IsUntested(one))];
+        FindingScope[] left =
+            [.. result.Samples.Select(one => one.Scope).Except(Scopes).Where(one => !IsUntested(one))];
         if (ShowsWorstConditions) left = [.. left.Where(scope => !Sets.Any(set => set.Key == scope.Set))];
         if (rows is [] || left is []) return null;
         HashSet<string?> affected =

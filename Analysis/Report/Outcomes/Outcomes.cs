@@ -63,7 +63,8 @@ internal sealed class Outcomes
     public ScopedRuns[] Spared(IReadOnlyCollection<FindingRule> rules)
     {
         // A halt or an error ends the observation, and so hides whatever might have followed.
-        HashSet<FindingScope> affected = [.. All.Where(one => rules.Contains(one.Rule) || one.Rule.Rank <= OutcomeRank.Halt)
+        HashSet<FindingScope> affected = [.. All
+            .Where(one => rules.Contains(one.Rule) || one.Rule.Rank <= OutcomeRank.Halt)
             .SelectMany(outcome => outcome.Occurrences, (_, one) => Result.AsSampled(one.Scope))];
         return [.. Result.Samples.Where(sample =>
             !affected.Contains(sample.Scope) && rules.All(rule => sample.Runs.All(rule.CanShow)))];

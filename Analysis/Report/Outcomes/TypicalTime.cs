@@ -39,21 +39,24 @@ internal sealed record TypicalTime(ScopedRuns Sample, string Metric, Figure Medi
         // The true value of a lower bound may be any longer one.
         if (other.Median.Bound is not Bound.None || Median.Value <= other.Median.Value) return false;
         if (!IsNear(other) && BySeed.Values.Min() > other.BySeed.Values.Max()) return true;
-        double[] changes = [.. BySeed.Keys.Intersect(other.BySeed.Keys).Select(seed => BySeed[seed] - other.BySeed[seed])];
+        double[] changes =
+            [.. BySeed.Keys.Intersect(other.BySeed.Keys).Select(seed => BySeed[seed] - other.BySeed[seed])];
         return Statistics.Median.Of(changes, "s") is { HasInterval: true, Low: var least }
             && least > LeastPairedChange * other.Median.Value && !Median.Words.Equals(other.Median.Words);
     }
 
     /// <summary>Groups the times that are not clearly apart, the longest first. Bounds join no exact value.</summary>
     public static List<List<TypicalTime>> Grouped(IEnumerable<TypicalTime> all) => Outcomes.Grouped(
-        all.OrderByDescending(one => one.Median.Value), (top, one) => top.Exceeds(one) || top.Median.Bound != one.Median.Bound);
+        all.OrderByDescending(one => one.Median.Value),
+        (top, one) => top.Exceeds(one) || top.Median.Bound != one.Median.Bound);
 
     /// <summary>One value for times that are not clearly apart.</summary>
     public static Prose InWords(IEnumerable<TypicalTime> same, string ifNear = "about ")
     {
-        (TypicalTime low, TypicalTime high) = (same.MinBy(one => one.Median.Value)!, same.MaxBy(one => one.Median.Value)!);
+        TypicalTime low = same.MinBy(one => one.Median.Value)!, high = same.MaxBy(one => one.Median.Value)!;
         if (low.Median.Words.Equals(high.Median.Words)) return high.Median.Words;
         bool isExact = same.All(one => one.Median.Bound is Bound.None);
-        return isExact && low.IsNear(high) ? Say($"{ifNear}{high.Median}") : Say($"between {low.Median} and {high.Median}");
+        if (isExact && low.IsNear(high)) return Say($"{ifNear}{high.Median}");
+        return Say($"between {low.Median} and {high.Median}");
     }
 }

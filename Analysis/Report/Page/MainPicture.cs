@@ -35,8 +35,10 @@ internal static class MainPicture
         Outcomes outcomes = new(labelled, FindingCatalogue.Of(labelled, isShort: true));
         if (outcomes.Told is [{ Rule.Rank: <= OutcomeRank.Divergence }, ..] && result.Divergence is not null)
             return DivergencePicture.Draw(result, runs);
-        if (outcomes.Told is [] && new OutcomeAnswer(outcomes).ComparesMetrics && result.Divergence is null) return null;
-        return result.IsDisturbed && Waits.Find(result) is [_, var tail] ? ChangeChart.Of(result, tail.Latency.Name) : null;
+        if (outcomes.Told is [] && new OutcomeAnswer(outcomes).ComparesMetrics && result.Divergence is null)
+            return null;
+        if (!result.IsDisturbed || WaitQuantile.Find(result) is not [_, var tail]) return null;
+        return ChangeChart.Of(result, tail.Latency.Name);
     }
 
     /// <summary>One set has nothing to compare its latency with, so its stages say more than its value.</summary>

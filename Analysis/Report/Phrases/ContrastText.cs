@@ -89,6 +89,10 @@ internal static class ContrastText
             : Say($"paired {amounts.Cell(difference, isSigned: true)}{(interval is null ? "" : Say($", {interval}"))}");
     }
 
+    /// <summary>Whether a verdict holds only for typical runs, or some pairs contradict it.</summary>
+    public static bool IsLimitedBySeeds(Contrast? contrast) =>
+        contrast is { IsOfMostRuns: true } or { Lower: > 0, Higher: > 0 };
+
     /// <summary>
     /// Says how many paired runs contradict a verdict, with an upper confidence limit on their share. If none or all
     /// do, says how common an outcome can be and still be missed with this many seeds.

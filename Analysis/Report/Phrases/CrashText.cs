@@ -21,10 +21,10 @@ internal static class CrashText
 
     /// <summary>Why most of the stuck nodes are, after a comma: their error, or else the occasion. Null if unknown.
     /// </summary>
-    public static string? WhyStuck(Occurrence[] some)
+    public static string? WhyStuck(IEnumerable<Measurement> runs)
     {
         IEnumerable<string> reasons =
-            from run in some.SelectMany(one => one.Runs)
+            from run in runs
             from node in run.Health?.Stuck ?? []
             let crashes = run.Health!.Crashes.FirstOrDefault(one => one.Node == node)
             let occasion = run.Divergence?.Cases.LastOrDefault(one => one.IsStuck && one.Node == node)

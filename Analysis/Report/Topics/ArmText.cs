@@ -51,7 +51,7 @@ internal sealed class ArmText(ScenarioResult result)
         if (result.Subject is AnswerSubject.Liveness) return evidence with { Favoured = LivenessText.Favoured(result) };
         if (AnswerSubjects.HasNoRisk(result)) return WithoutRisk(marked, evidence);
 
-        Claims claims = evidence with { Qualifiers = [HaltRiskText.Basis(result)], CallsAbsent = HasZeroCount };
+        Claims claims = evidence with { Qualifiers = [HaltRiskText.Basis(result)], DependsOnSeeds = HasZeroCount };
         if (result is { Decision: null, Curve: null })
             return FollowsOutcomes ? claims with { Details = [.. downtime.LeftOut()] } : OfOneArm(claims);
         Prose? rejoins = RejoinText.Of(ByLabel(result));

@@ -20,6 +20,7 @@ internal static class DecisionText
         claims = claims with
         {
             Caveats = [Evidence(gain, result.Seeds)],
+            DependsOnSeeds = IsLimitedBySeeds(gain),
             Drawbacks = DrawbackText.Lines(result, result.Drawbacks),
             Notes = [.. Unrated(result), .. Model(result)],
         };
@@ -30,7 +31,8 @@ internal static class DecisionText
 
         // If only one set meets the limits, the decision says that.
         bool asksForLimits = result.HasDefaultMetric && decision.Ranking.Count(set => set.IsEligible) > 1;
-        Prose? asked = asksForLimits && !new LimitRange(result).Applies ? LimitText.Answer(marked, marked.Decision!) : null;
+        Prose? asked =
+            asksForLimits && !new LimitRange(result).Applies ? LimitText.Answer(marked, marked.Decision!) : null;
         Readout readout = new(result, decision);
         claims = asked is null ? readout.AddedTo(claims)
             : claims with { Conclusion = asked, Details = [readout.Text(hasLimits: !result.HasDefaultMetric)] };

@@ -33,7 +33,7 @@ public static class DivergenceAnswer
             Explanations = [CountsOnlyRuns(result) ? Conclusion(rates) : null],
             Finding = "divergence",
             Praised = FrequencyText.Spared(rates),
-            CallsAbsent = FrequencyText.Spared(rates) is not [],
+            DependsOnSeeds = FrequencyText.Spared(rates) is not [],
             ToldProblems = counts?.ToldProblems ?? [],
             MayLead = result.Subject.IsOfUpgrade(),
             Size = result.Subject.IsOfUpgrade() ? DivergenceText.Size(rates) : null,

@@ -87,7 +87,8 @@ internal static class GravestProblems
             .SelectMany(one => one.Occurrences, (_, one) => one.Scope);
         Occurrence[] plain = [.. harm.Occurrences.Select(one => one with { Detail = null })];
         string runs = scopes.Except(counted).Any() ? "" : " in further runs";
-        return $"{LateFindings.Label(ProblemLabels.Describe(result, harm, plain).Text)}{runs}{sentences.Whose(scopes)}.";
+        Prose what = LateFindings.Label(ProblemLabels.Describe(result, harm, plain).Text);
+        return $"{what}{runs}{sentences.Whose(scopes)}.";
     }
 
     /// <summary>Whether a harm's counts would only repeat those of the divergence that it follows.</summary>

@@ -14,8 +14,8 @@ internal static class HeldRolloutText
     public static Prose Clause(Occurrence[] some) => Joined(
         from rollout in HeldIn(some)
         group rollout.Restarted by (rollout.Image, rollout.Planned) into same
-        select Prose.Say($"the rollout of {same.Key.Image} stopped at {Notation.Count.Range(same.Min(), same.Max())} of ")
-            + Count(same.Key.Planned, "node"), "and");
+        select Prose.Say($"the rollout of {same.Key.Image} stopped at {Notation.Count.Range(same.Min(), same.Max())}")
+            + $" of {Count(same.Key.Planned, "node")}", "and");
 
     public static string Reason(Occurrence[] some) => HeldIn(some).All(rollout => rollout.IsOver)
         ? ", because it met a node that is stuck for good"

@@ -27,7 +27,7 @@ internal static class RuleRolloutText
         {
             Conclusion = Verdict(result, first),
             Favoured = [first.Set],
-            CallsAbsent = all.Any(one => one.RunsWithDispute == 0 || one.RunsWithHalt == 0),
+            DependsOnSeeds = all.Any(one => one.RunsWithDispute == 0 || one.RunsWithHalt == 0),
             Details = [.. all.Where(one => one != first).Select(Told)],
         };
         if (!AsksOnlyThis(result)) return claims with { Values = Disputes(all) };

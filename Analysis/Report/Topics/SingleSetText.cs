@@ -16,7 +16,7 @@ internal static class SingleSetText
     {
         Conclusion = Halts(result) ?? AfterHalt(result) ?? Limits(result) ?? Value(result),
         ToldProblems = Halts(result) is null ? [] : [Harm.Halt.Code],
-        CallsAbsent = Halts(result) is not null,
+        DependsOnSeeds = Halts(result) is not null,
         Sequels = OtherValues(result),
         Caveats = [ContrastText.Evidence(null, result.Seeds)],
         Tables = [ResultBlocks.Details(result)],

@@ -86,7 +86,8 @@ internal static class SymptomClaims
     /// <summary>Null without a planned pause of over a minute.</summary>
     private static string? Planned(ScenarioResult result)
     {
-        if (result.Samples.SelectMany(sample => sample.Runs).All(run => Symptoms.PlannedPause(run) is null)) return null;
+        if (result.Samples.SelectMany(sample => sample.Runs).All(run => Symptoms.PlannedPause(run) is null))
+            return null;
         return result.Samples.Any(one => one.Runs[0].Clock?.Shortens(WaitKind.SwapDelay) is true)
             ? "Compressed runs do not show whether transactions expire in the pause; 'time-compression: 1' does."
             : "A planned pause counts as no symptom.";

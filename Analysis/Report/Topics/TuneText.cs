@@ -21,11 +21,13 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         };
         if (result.Unchanged.NoSetCanDiffer) return claims;
 
+        Contrast? gain = tune.Overall.VersusToday.FirstOrDefault(aim => aim.IsGain);
         claims = claims with
         {
+            DependsOnSeeds = IsLimitedBySeeds(gain),
             Caveats = [.. Advised.SelectMany(Fragility).Select(text => ("robustness", (Prose?)text)),
                 .. RangeEnds().Select(text => ("search", (Prose?)text)),
-                Evidence(tune.Overall.VersusToday.FirstOrDefault(aim => aim.IsGain), result.Seeds)],
+                Evidence(gain, result.Seeds)],
             Drawbacks =
                 [.. DrawbackText.Lines(result, result.Drawbacks), .. tune.Chosen.SelectMany(Fragility)],
             Notes =

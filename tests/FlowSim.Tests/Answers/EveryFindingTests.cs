@@ -126,7 +126,7 @@ public sealed partial class EveryFindingTests
     }
 
     [Test]
-    public void Problems_has_the_symptoms_by_gravity_and_then_the_other_warnings()
+    public void The_table_has_the_outcomes_by_rank_and_then_the_other_warnings()
     {
         Measurement run = Run([Case(CaseKind.Restart, 150) with { IsStuck = true }], haltedAt: 300);
         ScenarioResult result = Upgrade(run with
@@ -139,7 +139,7 @@ public sealed partial class EveryFindingTests
             Samples = Triggers["outage"]().Samples,
         };
         Assert.That(CodesIn(Short(result)), Is.EqualTo(
-            ["incorrect-seal", "halt", "outage", "epoch-fallback", "stuck-nodes", "early-end", "plan-deviation"]));
+            ["incorrect-seal", "halt", "epoch-fallback", "plan-deviation", "stuck-nodes", "outage", "early-end"]));
     }
 
     [Test]

@@ -139,7 +139,7 @@ public sealed class FirstSentenceTests
             Set("b", (P50, 2), (EndError, 0.2))));
         result = result with { Expectations = [new ExpectationResult(EndError, null, -1, 1, 20, 0)] };
         Assert.That(ResultText.Of(result).Answer,
-            Is.EqualTo("In all 20 runs, epoch end error is within 1 s, as expected."));
+            Does.StartWith("The expectation is met. The sets differ most in median finality"));
         ResultProblem miss = new(ProblemKind.ExpectationMissed, 3, 10)
         { Set = "b", Metric = EndError, Min = -1, Max = 1, Value = 4 };
         Assert.That(ResultText.Of(result with { Problems = [miss] }).Answer,

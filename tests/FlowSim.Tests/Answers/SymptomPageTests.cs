@@ -15,7 +15,7 @@ public sealed class SymptomPageTests
     {
         PageScenario page = PageOf(Sick("alone", 3, new Health { UnsealedShare = 0.97 }));
         PageRow row = page.Parts!.Problems!.Rows.Single();
-        Assert.That((row.Cells[0].Text, row.Cells[0].Run?.Set), Is.EqualTo(("10", "alone")));
+        Assert.That((row.Cells[0].Text, row.Cells[0].Run?.Set), Is.EqualTo(("10 of 10", "alone")));
         Assert.That(page.Codes, Is.EqualTo(["unsealed-transactions"]));
         Assert.That(page.Overview!.Numbers, Is.Empty);
         Assert.That(page.Triage!.IsUnexpected);

@@ -49,7 +49,7 @@ public sealed class TourAnswerTests
               rollouts:
                 - { image: b, from: 20s, window: 1m, max-offline: 15% }
                 - { image: c, of: { role: verification }, from: 2m, window: 1m, max-offline: 15% }
-        """), Does.Contain("Problems: none").And.Not.Contain("node switched to image"));
+        """), Does.Contain("Every rollout finished").IgnoreCase.And.Not.Contain("[plan-deviation]"));
 
     [TestCase("20s", "Every node switched to image b and the next epoch started.")]
     [TestCase("6m", "Every node switched to image b. ")]

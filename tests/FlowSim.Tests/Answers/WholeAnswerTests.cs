@@ -55,8 +55,8 @@ public sealed class WholeAnswerTests
     [TestCase("faults: []", false), TestCase($"faults: [{SlowLink}]", true)]
     public void A_condition_says_that_its_faults_add_to_the_others(string faults, bool adds)
     {
-        AnswerParts parts = PartsOf(faults, $"conditions: [{{ name: bad, faults: [{Crash}] }}]");
-        string told = parts.Assumptions.Single(row => row.Label is "bad").Text;
+        string told = Premises(faults, $"conditions: [{{ name: bad, faults: [{Crash}] }}]")
+            .Single(row => row.Label is "bad").Text;
         Assert.That(told, Does.StartWith(adds ? "In addition, 1 of 5" : "1 of 5"));
     }
 
@@ -69,6 +69,9 @@ public sealed class WholeAnswerTests
         Assert.That(parts.Assumptions.Where(row => row.Text.Contains("A proposal has 30 kB")).Select(row => row.Label),
             label is null ? Is.Empty : Is.EqualTo([label]));
     }
+
+    private static IReadOnlyList<Premise> Premises(params string[] keys) =>
+        Simulate.Yaml(Text(keys)).Scenarios[0].Premises;
 
     private static AnswerParts PartsOf(params string[] keys) =>
         ResultText.Of(Simulate.Yaml(Text(keys)).Scenarios[0]).Parts;

@@ -53,7 +53,7 @@ public sealed class HeldRolloutTests
         string[] script = [.. Script(image, InTurn).Select(line => line.Replace("rollouts:", $"{recovery}rollouts:"))];
         (int code, string text) = Run(script, Live, key, "duration: 4m");
         Assert.That(code, Is.EqualTo(1), text);
-        Assert.That(text, Does.Not.Contain("ended at a node"));
+        Assert.That(text, Does.Not.Contain("stuck for good"));
     }
 
     [Test]

@@ -46,14 +46,17 @@ public sealed class OutcomePropertyTests
         let run = cell.Run!.Value
         let story = Wording.Flat(tiny.AsTyped("explain", "--set", run.Set, "--seed", Text((int)run.Seed)).Output)
         let length = cell.Text.TrimStart('≥').Split(" (")[0]
-        where !story.Says($"(for|after|another) (at least )?{length}") || (row.Label.Says("pause") && !story.Says("paused"))
+        where !story.Says($"(for|after|another) (at least )?{length}")
+            || (row.Label.Says("pause") && !story.Says("paused"))
         select $"{row.Label} {cell.Text}: {story}";
 
     /// <summary>Records before 0.11.0 lack the fates, before 0.6.0 the health, and before 0.5.0 short stalls.</summary>
     private static void AssertThatOlderRecordsDenyNothing(ScenarioResult result)
     {
-        Assert.That(Said(run => run with { Health = run.Health! with { Fates = null } }), Does.Not.Match("(?i)no transaction was"));
-        Assert.That(Said(run => run with { Health = null, Periods = null }), Does.Not.Match("(?i)no node was left|none of this"));
+        Assert.That(Said(run => run with { Health = run.Health! with { Fates = null } }),
+            Does.Not.Match("(?i)no transaction was"));
+        Assert.That(Said(run => run with { Health = null, Periods = null }),
+            Does.Not.Match("(?i)no node was left|none of this"));
         Assert.That(Said(run => run with { Health = null, Periods = null, Disruptions = null }),
             Does.Not.Match(@"(?im)nothing stalled|^ *Longest.*\bnone\b"));
 
@@ -69,7 +72,8 @@ public sealed class OutcomePropertyTests
     private static string[] Faults(Choices draw) =>
     [
         draw.Seeds(2), "duration: 4m", "pipeline: { workload: { rate: 1 } }",
-        "sets: " + List("{ name: alpha }", Map("name: beta", $"faults: [{Fault(draw)}]"), Map("name: gamma", $"faults: [{Fault(draw)}]")),
+        "sets: " + List("{ name: alpha }", Map("name: beta", $"faults: [{Fault(draw)}]"),
+            Map("name: gamma", $"faults: [{Fault(draw)}]")),
     ];
 
     private static string Fault(Choices draw) => Map(

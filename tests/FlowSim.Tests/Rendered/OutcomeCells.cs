@@ -45,7 +45,8 @@ internal sealed class OutcomeCells(RenderedStudy study)
                 yield return $"no stall of {length.Value} s";
         }
 
-        double[] halted = [.. sample.Stalls.Where(stall => stall.Is("isHalt")).Select(stall => stall.Number("seed")!.Value)];
+        double[] halted =
+            [.. sample.Stalls.Where(stall => stall.Is("isHalt")).Select(stall => stall.Number("seed")!.Value)];
         double longest = sample.Stalls.Where(stall => !halted.Contains(stall.Number("seed")!.Value))
             .Where(stall => stall.Text("stage") is not "collection" || stall.Is("isSymptom"))
             .Select(stall => stall.Number("seconds")!.Value).DefaultIfEmpty().Max();
@@ -69,10 +70,12 @@ internal sealed class OutcomeCells(RenderedStudy study)
             if (!row.IsPart) latency = LatencyOf(row.Label);
             if (latency is null || text is "-" or "never" or ['≥', ..]) continue;
             double?[] medians = row.IsPart ? [MedianOf(sample, $"{latency}:{row.Label.Split(' ')[0]}")]
-                : [.. ((string[])["", ":before", ":during", ":recovery", ":after"]).Select(one => MedianOf(sample, latency + one))];
+                : [.. ((string[])["", ":before", ":during", ":recovery", ":after"])
+                    .Select(one => MedianOf(sample, latency + one))];
             PrintedNumber value = PrintedNumber.In(text)[0];
             if (!medians.Any(value.Is)) yield return $"{row.Label} is not {text}";
-            if (!row.IsPart && medians[2..].Any(median => median > value.Most)) yield return $"{row.Label} is worse than {text}";
+            if (!row.IsPart && medians[2..].Any(median => median > value.Most))
+                yield return $"{row.Label} is worse than {text}";
         }
     }
 
@@ -103,7 +106,8 @@ internal sealed class OutcomeCells(RenderedStudy study)
             ("no run halted", sample => !sample.Findings.Contains("halt")),
             ("no node diverged(?! with)", sample => !sample.Findings.Contains("divergence")),
             ("no node was left behind", sample => sample.RunsWith("symptom-stuck-nodes", "symptom-nodes-behind") == 0),
-            ("no transaction was lost", sample => FatesOf(sample).Count(fates => Failed(fates) == 0) == sample.Runs.Length
+            ("no transaction was lost", sample =>
+                FatesOf(sample).Count(fates => Failed(fates) == 0) == sample.Runs.Length
                 && !sample.Runs.Any(IsCompressed)),
         ];
         return from sentence in study.Sentences

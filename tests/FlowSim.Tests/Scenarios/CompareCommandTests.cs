@@ -78,7 +78,7 @@ public sealed class CompareCommandTests
         using Tiny tiny = new(Tiny.Text.Replace("- name: slow", "- name: other\n      - name: slow",
             StringComparison.Ordinal) + "\n      - { metric: mean-view-time, max: 5 }");
         Assert.That(tiny.Call("compare", "--sets", "base,other", "--workers", "1").Output,
-            Does.Contain("1 of 1 expectations hold").And.Contain("not checked: 1 about other sets"));
+            Does.Contain("1 expectation is met, and 1 was skipped."));
     }
 
     [Test, Long]

@@ -91,7 +91,7 @@ public sealed class HaltTests
         FindingEvidence halt = answered.Result.Findings.Single(one => one.Code is "halt").Evidence;
         Assert.That((halt.Runs, halt.OfRuns), Is.EqualTo((1, 1)));
         Assert.That(halt.FirstSeconds, Is.Positive);
-        Assert.That(answered.Parts.Answer[0], Does.StartWith("Finalization halted"));
+        Assert.That(answered.Parts.Answer.Take(2), Has.One.StartWith("Finalization halted"));
     }
 
     /// <summary>Blocks go on becoming final without execution and verification, and nobody can rely on what they do.

@@ -24,7 +24,8 @@ internal static class OperatorPremises
 
     /// <summary>A sentence for each of the values that is given.</summary>
     /// <param name="section">The key under which a file writes <c>operators</c>.</param>
-    public static IEnumerable<Premise> Habits(string section, string? swapDelay, string? downtime, string? ledger = null)
+    public static IEnumerable<Premise> Habits(
+        string section, string? swapDelay, string? downtime, string? ledger = null)
     {
         if (swapDelay is not null)
             yield return $"Operators swap the software after {swapDelay}.".Wording($"{section}.operators.swap-delay");

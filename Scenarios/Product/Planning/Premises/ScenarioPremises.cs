@@ -41,14 +41,20 @@ internal static class ScenarioPremises
                 .OrderBy(same => Array.IndexOf(Labels, same.Key.Label))
                 .Select(same => new Premise(same.Key.Label, string.Join(' ', same)) { IsStated = same.Key.IsStated }),
         ];
-        if (Settings(scenario.VariantLayers.Above, usual) is { } own) Add(scenario.World!, own);
-        foreach (Scenario there in conditions) Add(there.World!, string.Join(' ', Changes(scenario, usual, there)));
+        if (Settings(scenario.VariantLayers.Above, usual) is { } own) Add(scenario, own);
+        foreach (Scenario there in conditions) Add(there, string.Join(' ', Changes(scenario, usual, there)));
         return rows;
 
         // The network's rows stay the last. A model variant may come from the profile, and a condition never does.
-        void Add(string name, string text) => rows.Insert(rows.FindIndex(row => row.Label is "network"),
-            new Premise(rows.Exists(row => Nearest.IsSame(row.Label, name)) ? $"under {name}" : name, text)
-            { IsStated = scenario.Conditions.Contains(name) });
+        void Add(Scenario there, string text)
+        {
+            string name = there.World!;
+            bool isStated = scenario.Conditions.Contains(name)
+                && Sentences(there).Except(usual).All(one => IsStated(there, one));
+            rows.Insert(rows.FindIndex(row => row.Label is "network"),
+                new(rows.Exists(row => Nearest.IsSame(row.Label, name)) ? $"under {name}" : name, text)
+                { IsStated = isStated });
+        }
     }
 
     /// <summary>A study with the list of its assumptions: its premises by topic, and then its details.</summary>
@@ -167,7 +173,8 @@ internal static class ScenarioPremises
         string? usual = KeyPath.Values(scenario.OfProfile, RatePath).Select(FlowText.Inner).FirstOrDefault();
         bool differs = isStudyDefault && usual is not null && usual != rate;
         string origin = differs ? $", a study's default; the profile has {usual}" : "";
-        string load = rate is "0" ? "no transactions" : $"{rate} {(rate is "1" ? "request" : "requests")} per second{origin}";
+        string load =
+            rate is "0" ? "no transactions" : $"{rate} {(rate is "1" ? "request" : "requests")} per second{origin}";
         yield return $"Clients send {load}.".Wording(RatePath);
         string? steps = all.Text(set => Of(set)?.Spec.Workload.Steps.ToArray() is [_, ..] own
             ? Words.List([.. own.Select(step =>

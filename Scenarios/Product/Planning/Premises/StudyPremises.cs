@@ -85,7 +85,8 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
         string? chance = sets.Where(one => one.World.Joiners.Count > 0)
             .Number(one => one.Study.Joiners!.OnOldImage, Scalars.Percent.TextOf);
         if (chance is not "0%")
-            yield return $"A new node has the old software with a chance of {chance}.".Wording($"{Section}.joiners.on-old-image");
+            yield return $"A new node has the old software with a chance of {chance}."
+                .Wording($"{Section}.joiners.on-old-image");
     }
 
     private string? BackupAge()
@@ -161,7 +162,8 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
         if (sets.Time(one => one.Study.Rollout.Canary?.Soak) is { } soak)
             yield return $"Canaries soak for {soak}.".Wording($"{Section}.rollout.canary.soak");
         if (sets.Time(one => one.Study.Rollout.Late?.By) is { } late)
-            yield return $"Late operators act {late} after the activation or the rollout.".Wording($"{Section}.rollout.late.by");
+            yield return $"Late operators act {late} after the activation or the rollout."
+                .Wording($"{Section}.rollout.late.by");
         if (sets.Text(one => one.Study.Rollout.Phase == RolloutPhase.None ? null : "the rollout") is { } rollout)
             yield return $"The epoch's phase lasts as long as {rollout}.";
         if (!own.Any(one => SeemsToMeetDkg(one.Study.Rollout))) yield break;
@@ -186,7 +188,8 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
         if (hcu.Text(one => one.Study.HasEarlyNodes ? StudyText.Some(one.Study.Procedure.Early!) : null) is { } early)
             yield return $"The new software starts too early on {early}.".Wording();
         if (hcu.Where(one => one.Study.ChoosesImage).Text(one => StudyOutages.Image(one.Study)) is { } image)
-            yield return $"A node that missed the upgrade's height returns {image}.".Wording($"{Section}.restarts.returns-with");
+            yield return $"A node that missed the upgrade's height returns {image}."
+                .Wording($"{Section}.restarts.returns-with");
     }
 
     private static string? VerifierWindow(WrittenStudy study)

@@ -23,9 +23,9 @@ public sealed class PremiseTests
         Scenario[] all = [.. Runs(study, $"conditions: [ {{ name: odd, {keys} }} ]").Select(run => run.Scenario)];
         IReadOnlyList<Premise> rows = ScenarioPremises.Of(all[0], [all[^1]], release: []);
 
-        Assert.That(rows.Select(row => row.Label),
+        Assert.That(rows.Select(row => row.Label).Distinct(),
             Is.EqualTo((string[])["release", "operators", "recovery", "load", "period", "odd", "network"]));
-        Assert.That(rows[^2].Text, Is.EqualTo(meaning));
+        Assert.That(rows.Single(row => row.Label is "odd").Text, Is.EqualTo(meaning));
     }
 
     [TestCase("a=x b=x", "x")]

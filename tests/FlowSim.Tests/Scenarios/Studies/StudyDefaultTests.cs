@@ -15,14 +15,15 @@ public sealed class StudyDefaultTests
     [TestCase("strategies: rolling, rollout: { roles: [consensus] }", null, "10 s", null)]
     [TestCase("strategies: rolling, operators: { downtime: { uniform: [4s, 8s] } }", null, "a median of 6 s", Service)]
     public void The_answer_assumes_those_that_bear_on_it(string study, string? swap, string? down, string? ledger) =>
-        Assert.That(Habits(study), Is.EqualTo(OperatorPremises.Habits(swap, down, ledger).Single()));
+        Assert.That(Habits(study), Is.EqualTo(
+            string.Join(' ', OperatorPremises.Habits("upgrade-study", swap, down, ledger).Select(one => one.Text))));
 
     [Test]
     public void It_gives_the_values_of_all_sets() => Assert.That(
         Habits("strategies: hcu", "sets: [ { name: a }, { name: b, pipeline: { switches: { ledger: in-process } } } ]",
             "sweep: { swap-delay: [1m, 20s, 5m, 2m] }"),
-        Is.EqualTo("Operators swap the software after 20 s to 5 min, restart a node in 10 s and use a ledger service "
-            + "(in a) or an in-process ledger (in b)."));
+        Is.EqualTo("Operators swap the software after 20 s to 5 min. A restart takes 10 s. Execution nodes use a "
+            + "ledger service (in a) or an in-process ledger (in b)."));
 
     [Test]
     public void The_plan_lists_each_with_both_values_unless_the_file_sets_it()
@@ -73,11 +74,12 @@ public sealed class StudyDefaultTests
         ScenarioResult result =
             Simulate.Yaml(Text("strategies: rolling, rollout: { roles: [consensus] }")).Scenarios[0];
         Assert.That(result.Premises.Single(one => one.Label is "release").Text, Does.Contain("no execution result"));
-        Assert.That(result.Answer, Does.Contain("No node diverged."));
+        Assert.That(result.Answer, Does.Contain("no node diverged"));
     }
 
-    private static string Habits(string study, params string[] keys) =>
-        Runs(study, keys)[0].Scenario.StudyPremises.First(one => one.Label is "operators").Text;
+    private static string Habits(string study, params string[] keys) => string.Join(' ',
+        Runs(study, keys)[0].Scenario.StudyPremises.Where(one => one.Label is "operators").Select(one => one.Text)
+            .Where(text => text.Contains("swap the") || text.Contains("A restart") || text.Contains("ledger")));
 
     private static string Listed(string study, params string[] keys) => Runs(study, keys)[0].Scenario.StudyAssumptions
         .Single(sentence => sentence.StartsWith("Defaults", StringComparison.Ordinal));

@@ -132,7 +132,7 @@ public sealed class StudyFormatTests
             "is 1 min to 6 min old, but no older than the run.", "5 new nodes join", "a chance of 50%",
             "Rollout: 3 waves from 130 s to 310 s, across an epoch switchover. ",
             "Activation: height or view 413, planned for 331 s.",
-            "swap the software after 20 s, restart a node in 10 s",
+            "swap the software after 20 s. A restart takes 10 s.",
         ];
         Assert.That(facts.Where(fact => plan.ToString().Split(fact).Length != 2), Is.Empty, plan.ToString());
         Assert.That(plan.ToString(), Does.Contain(", 1 cluster\n").And.Contain("3 strategies × 1 case\n"));

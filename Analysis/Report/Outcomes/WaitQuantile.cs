@@ -14,19 +14,21 @@ namespace FlowSim.Analysis.Report;
 internal sealed record Wait(TypicalTime Worst, TypicalTime? Before, TypicalTime? After);
 
 /// <summary>One quantile of how long clients waited, in each set and condition that measured it.</summary>
-internal sealed record Waits(MetricDefinition Latency, IReadOnlyList<Wait> Each)
+internal sealed record WaitQuantile(MetricDefinition Latency, IReadOnlyList<Wait> Each)
 {
     /// <summary>From the wait that is closest to a client. Without clients, it begins at a random moment.</summary>
     private static readonly string[] Kinds = ["tx-seal", "wait-to-seal", "wait-to-finality"];
 
-    /// <summary>The median and the p99. Compression makes pauses shorter and more frequent, so it leaves none.</summary>
-    public static Waits[] Find(ScenarioResult result)
+    /// <summary>The median and the p99; none with compression, which makes pauses shorter and more frequent.</summary>
+    public static WaitQuantile[] Find(ScenarioResult result)
     {
         string? kind = Array.Find(Kinds, one =>
             result.Samples.Any(sample => sample.Runs.Any(run => run[$"{one}-p50"] is not null)));
         if (kind is null || result.TimeCompression is not null) return [];
-        return [.. ((string[])[$"{kind}-p50", $"{kind}-p99"]).Select(latency => new Waits(MetricCatalogue.Named(latency),
-            [.. result.Samples.Select(sample => InSample(sample, latency)).OfType<Wait>()]))];
+        return [Measured($"{kind}-p50"), Measured($"{kind}-p99")];
+
+        WaitQuantile Measured(string latency) => new(MetricCatalogue.Named(latency),
+            [.. result.Samples.Select(sample => InSample(sample, latency)).OfType<Wait>()]);
     }
 
     /// <summary>Those that no halt or fork explains.</summary>
@@ -50,9 +52,11 @@ internal sealed record Waits(MetricDefinition Latency, IReadOnlyList<Wait> Each)
             List<List<TypicalTime>> groups = TypicalTime.Grouped(Told.Select(timeOf).OfType<TypicalTime>());
             Prose[] values = [.. groups.Select(same => TypicalTime.InWords(same) + In(same))];
             if (groups.Count > FindingText.MostNamed) return $"ranged from {values[^1]} to {values[0]}";
-            Verb[] verbs = [.. groups.Select(same => hasBefore ? Change(same) : new Verb("was ", "", TypicalTime.InWords(same)))];
+            Verb[] verbs =
+                [.. groups.Select(same => hasBefore ? Change(same) : new Verb("was ", "", TypicalTime.InWords(same)))];
             return Join(", and ", verbs.Select((verb, i) =>
-                (i > 0 && verbs[i - 1].Words.Equals(verb.Words) ? verb.Again : verb.Words) + verb.Value + In(groups[i])));
+                (i > 0 && verbs[i - 1].Words.Equals(verb.Words) ? verb.Again : verb.Words) + verb.Value
+                + In(groups[i])));
         }
 
         string In(List<TypicalTime> same) => where.In(same.Select(one => one.Sample));
@@ -67,16 +71,16 @@ internal sealed record Waits(MetricDefinition Latency, IReadOnlyList<Wait> Each)
         if (waits.All(wait => wait.Worst.Median.Bound is Bound.None && wait.Worst.IsNear(wait.Before!)))
             return new Verb("stayed near ", "near ", TypicalTime.InWords(same, ifNear: ""));
         Prose before = TypicalTime.InWords(waits.Select(wait => wait.Before!));
-        if (waits.All(wait => wait.Worst.Exceeds(wait.Before!))) return new Verb($"rose from {before} to ", "to ", value);
-        return new Verb($"went from {before} to ", "to ", value);
+        string verb = waits.All(wait => wait.Worst.Exceeds(wait.Before!)) ? "rose" : "went";
+        return new Verb($"{verb} from {before} to ", "to ", value);
     }
 
     private static Wait? InSample(ScopedRuns sample, string latency)
     {
         if (!sample.Runs.Any(run => run.IsDisturbed))
             return TypicalTime.Read(sample, latency) is { } whole ? new Wait(whole, null, null) : null;
-        TypicalTime?[] periods =
-            [.. Enum.GetValues<Period>().Select(period => TypicalTime.Read(sample, PeriodMetrics.In(latency, period).Name))];
+        TypicalTime?[] periods = [.. Enum.GetValues<Period>()
+            .Select(period => TypicalTime.Read(sample, PeriodMetrics.In(latency, period).Name))];
         TypicalTime? before = sample.Runs.Any(StallsBeforeDisturbance) ? null : periods[(int)Period.Before];
         TypicalTime? after = periods[(int)Period.After];
         bool hasChanged = before is not null && after is not null && (after.Exceeds(before) || before.Exceeds(after))
@@ -88,7 +92,8 @@ internal sealed record Waits(MetricDefinition Latency, IReadOnlyList<Wait> Each)
 
     /// <summary>A short period understates a p99, so only a large change of it can be told.</summary>
     private static bool IsTailOfFewWaits(TypicalTime before, TypicalTime after) =>
-        PeriodMetrics.Find(after.Metric)!.Level > 0.5 && after.Median.Value / before.Median.Value is > 1 / 1.5 and < 1.5;
+        PeriodMetrics.Find(after.Metric)!.Level > 0.5
+        && after.Median.Value / before.Median.Value is > 1 / 1.5 and < 1.5;
 
     /// <summary>A stall dates from the last progress, which may just precede the disturbance that causes it.</summary>
     private static bool StallsBeforeDisturbance(Measurement run) => run.IsDisturbed && RunStalls.Of(run)
