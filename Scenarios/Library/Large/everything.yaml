@@ -12,7 +12,7 @@
 # ms on mainnet). The results do not carry over to a week-long epoch.
 #
 # Scale: mainnet's roles, but 40 consensus nodes; epochs of 2,000 views; one seed.
-# Digest (checked in CI): c85c79b82839f91e391a8775b453901d
+# Digest (checked in CI): 57ccefe53d5c78b2092665e202d18aac
 format: 2
 scenarios:
   - name: everything

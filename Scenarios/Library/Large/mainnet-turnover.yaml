@@ -6,7 +6,7 @@
 # Scale: all 409 nodes, with 86 of 94 consensus nodes in the DKG; 4 transactions per second; an epoch of 4,000 views
 # instead of 756,000, with a staking phase of 200 (mainnet: 720,000), three DKG phases of 900 (mainnet: 3,000), and
 # flow-go's safety threshold of 1,000.
-# Digest of seed 1 (checked by .ci/run full): 8f3ae4b558a8c9e319b2dac0eb90eea8
+# Digest of seed 1 (checked by .ci/run full): 5890efc5276c4aed266ac826b0fed60f
 format: 2
 scenarios:
   - name: mainnet-turnover
