@@ -99,7 +99,8 @@ public sealed class DivergenceObserver : IMeter
 
     /// <summary>Execution nodes that are not operational at the end.</summary>
     public int ExecutorsNotBack => Enumerable.Range(0, scene.Run.Nodes.Count)
-        .Count(node => scene.RoleOf(node) == Role.Execution && !starts.IsAtWork(node));
+        .Count(node => scene.RoleOf(node) == Role.Execution && !starts.IsAtWork(node)
+            && !scene.Run.Nodes[node].HasLeft(scene.FinalState));
 
     public Availability Availability => scene.Availability;
 

@@ -50,7 +50,8 @@ internal sealed class IdleRecorder
                 break;
             case Notice.Finalized { Block.Height: var height }:
                 Reach(ref highestFinal, height, finalized, at);
-                if (scene.RoleOf(node) == Role.Execution) Hears(node, at);
+                if (scene.RoleOf(node) == Role.Execution && !scene.Run.Nodes[node].HasLeft(scene.FinalState))
+                    Hears(node, at);
                 else Works(node, at);
                 break;
             case Notice.Unreadable:

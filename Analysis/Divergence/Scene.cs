@@ -46,6 +46,8 @@ public sealed class Scene
     /// <summary>The highest height finalized by any node.</summary>
     public Height Final { get; private set; }
 
+    internal CommittedState? FinalState { get; private set; }
+
     /// <summary>The highest height whose seal any node has finalized.</summary>
     public Height Sealed { get; private set; }
 
@@ -128,7 +130,7 @@ public sealed class Scene
     /// <summary>Handles the first finalization of a height by any node.</summary>
     internal void Finalized(Block block, SimTime at)
     {
-        Final = block.Height;
+        (Final, FinalState) = (block.Height, block.State);
         Availability.Finality.Reach(block.Height, at);
         specification.Finalized(block);
         Place(block);

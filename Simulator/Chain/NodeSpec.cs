@@ -21,6 +21,9 @@ public sealed record NodeSpec(
     /// <summary>Whether the node is planned to be in the consensus committee of an epoch.</summary>
     public bool IsMemberIn(int epoch) => IsParticipant && FirstEpoch <= epoch && epoch <= LastEpoch;
 
+    /// <summary>Whether its last epoch is over as of a block. It then gets no collections to execute.</summary>
+    internal bool HasLeft(CommittedState? state) => state?.EpochCounter > (ulong)LastEpoch;
+
     /// <summary>The hashes of the names, which identify the nodes in random draws.</summary>
     /// <exception cref="ArgumentException">Two nodes have the same name, and would share all draws.</exception>
     public static ulong[] Keys(IReadOnlyList<NodeSpec> nodes)

@@ -16,6 +16,8 @@ internal sealed class ChainView(Func<int, Ledger?> chainOf, int nodes)
     /// <summary>The view of the highest finalized block.</summary>
     public View FinalView => Longest is { } chain ? chain.At(chain.Height)?.Block.View ?? default : default;
 
+    public CommittedState? FinalState => Longest is { } chain ? chain.At(chain.Height)?.Block.State : null;
+
     /// <summary>The highest height whose seal is finalized; the finalized height if sealing is not simulated.</summary>
     public Height Sealed => Longest is { } chain && chain.At(chain.Height)?.Block.Payload is Payload.Main last
         ? last.LastSeal.Height

@@ -66,8 +66,8 @@ internal sealed class HealthGate(OperatorContext context, GateCheck check, Func<
     {
         foreach ((int node, Height upgradedAt) in uncompared.ToArray())
         {
-            if (context.Status.HasCaughtUp(node) && context.DatabaseOf(node)?.LastMatching > upgradedAt)
-                uncompared.Remove(node);
+            bool hasMatched = context.Status.HasCaughtUp(node) && context.DatabaseOf(node)?.LastMatching > upgradedAt;
+            if (hasMatched || context.Nodes[node].HasLeft(context.Chain.FinalState)) uncompared.Remove(node);
         }
 
         return uncompared.Count == 0;

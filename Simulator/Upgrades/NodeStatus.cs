@@ -26,7 +26,8 @@ internal sealed class NodeStatus(IReadOnlyList<NodeSpec> nodes, Restarts restart
     }
 
     private bool IsLevel(int node) => IsNear(chain.FinalOf(node), chain.Final)
-        && (nodes[node].Role != Role.Execution || IsNear(executedBy(node)!.Value, ExecutedWithout(node)))
+        && (nodes[node].Role != Role.Execution || IsNear(executedBy(node)!.Value, ExecutedWithout(node))
+            || nodes[node].HasLeft(chain.FinalState))
         && !lagsInCluster(node);
 
     private static bool IsNear(Height own, Height network) => own.Value + Tolerance >= network.Value;

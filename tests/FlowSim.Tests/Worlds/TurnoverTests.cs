@@ -49,6 +49,19 @@ public sealed class TurnoverTests
     }
 
     [Test]
+    public void An_execution_node_that_has_left_is_not_stuck_and_holds_up_no_rollout()
+    {
+        RestartedNetwork run = Run("{ of: { nodes: [execution-001] }, leaves-after: 0 }",
+            "upgrade: { images: [{ name: old, version: 0.42.0 }, { name: new, version: 0.42.1 }], "
+            + "operators: { downtime: 2s }, rollouts: [{ image: new, of: { role: execution }, from: 140s, "
+            + "window: 10s, max-offline: 20%, wait-for: caught-up }] }", 280);
+
+        Assert.That(run.Heard<Notice.Installed>().DistinctBy(one => one.Node).Count(), Is.EqualTo(5));
+        Assert.That(run.Metrics.Divergence!.Cases.Where(one => one.IsStuck), Is.Empty);
+        Assert.That(run.Metrics["executors-not-back"], Is.Zero);
+    }
+
+    [Test]
     public void A_leaving_access_node_still_gets_collections_for_its_clients()
     {
         RestartedNetwork run = Run("{ of: { nodes: [access-001] }, leaves-after: 0 }", "", 170);
