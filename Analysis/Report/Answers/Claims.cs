@@ -148,9 +148,6 @@ internal sealed record Claims(Topic Topic)
     /// <summary>The size of the study; null for the usual wording.</summary>
     public string? Size { get; init; }
 
-    /// <summary>The first problem of each line of a curve, with its sets. The Answer does not repeat it.</summary>
-    public IReadOnlyCollection<(string Code, string? Set)> ToldOnsets { get; init; } = [];
-
     public bool Has(ClaimRank rank) => All.Any(claim => claim.Rank == rank);
 
     private AnswerClaim[] With(ClaimRank rank, IEnumerable<Prose?> sentences, ClaimPlace? place = null) =>

@@ -83,21 +83,26 @@ internal static class SweepLabels
     }
 
     /// <summary>Some levels of a line, with neighbouring numbers as a range: <c>from 1 up to 3 and at 5</c>.</summary>
-    public static string Ranges(IEnumerable<(FactorLevel Level, bool IsNamed)> line)
+    /// <param name="opening">Names the first of them; null for its value alone.</param>
+    public static string Ranges(
+        IEnumerable<(FactorLevel Level, bool IsNamed)> line, Func<FactorLevel, string>? opening = null)
     {
         List<List<FactorLevel>> ranges = [[]];
         foreach ((FactorLevel level, bool isNamed) in line)
         {
             if (!isNamed || !level.IsNumber || ranges[^1] is [{ IsNumber: false }]) ranges.Add([]);
-            if (isNamed) ranges[^1].Add(level);
+            // Two shares may round to the same nodes.
+            if (isNamed && !ranges[^1].Any(other => Brief(other) == Brief(level))) ranges[^1].Add(level);
         }
 
         ranges.RemoveAll(range => range is []);
         if (ranges.All(range => range is [_]))
-            return $"at {Strings.Joined(ranges.Select(one => Brief(one[0])), "and")}";
+            return $"at {Strings.Joined(ranges.Select(one => Name(one[0])), "and")}";
         return Strings.Joined(ranges.Select(range => range is [var first, .., var last]
-            ? $"from {Brief(first)} {(last.Position < first.Position ? "down" : "up")} to {Brief(last)}"
-            : $"at {Brief(range[0])}"), "and");
+            ? $"from {Name(first)} {(last.Position < first.Position ? "down" : "up")} to {Brief(last)}"
+            : $"at {Name(range[0])}"), "and");
+
+        string Name(FactorLevel level) => opening is not null && level == ranges[0][0] ? opening(level) : Brief(level);
     }
 
     /// <summary>What one written level simulated in some sets. If that differs, the written share is its bound.

@@ -61,8 +61,9 @@ internal static class TopicCatalogue
     {
         if (IsOfArms(result)) return new ArmText(result).Of(marked);
 
-        // Without a primary metric, the metrics are only evidence.
-        if (OutcomeAnswer.Applies(result) || (result.Subject.IsOfUpgrade() && result.Scoreboard.Count == 0))
+        // Without a primary metric, the metrics are only evidence. A curve adds its own.
+        if ((OutcomeAnswer.Applies(result) && result is { Curve: null, Committees: null })
+            || (result.Subject.IsOfUpgrade() && result.Scoreboard.Count == 0))
         {
             return new Claims(Topic.Study)
             { Tables = MetricTables(result), Favoured = LivenessText.Favoured(result), MayLead = false };

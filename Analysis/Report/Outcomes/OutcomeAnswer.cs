@@ -18,7 +18,7 @@ internal sealed class OutcomeAnswer
     public OutcomeAnswer(Outcomes outcomes)
     {
         (this.outcomes, result) = (outcomes, outcomes.Result);
-        names = new ReadoutNames(result);
+        names = new ReadoutNames(result) { LacksKey = !new LimitRange(result).Applies };
         (sentences, denials) = (new(result, names), new(result, names, denies: true));
         plan = new Achievements(result);
     }
@@ -47,6 +47,14 @@ internal sealed class OutcomeAnswer
 
     private bool DiffersInRecovery => ComparesMetrics && TypicalTime.Grouped(plan.Recoveries).Count > 1;
 
+    private LeadingOutcome? Leading => field ??= LeadingOutcome.Find(outcomes);
+
+    private bool OpensWithTimes =>
+        CurveLine.NumericFactor(result) is not null && Leading is null && LeadingOutcome.Times(result) is not null;
+
+    /// <summary>The outcomes that a sweep's opening has left to tell.</summary>
+    private IEnumerable<Diagnostic> Untold => outcomes.Told.Except(Leading?.Kinds ?? []);
+
     /// <summary>Programs find each sentence under the topic that it has in earlier releases.</summary>
     private Topic OfChain => LivenessText.IsMeasured(result) ? Topic.Liveness : Topic.Symptoms;
 
@@ -58,8 +66,10 @@ internal sealed class OutcomeAnswer
         if (result is not { Kind: <= StudyKind.Divergence, Estimates.Count: > 0, Scoreboard.Count: 0 }) return false;
         if (result is not { HaltRisk: null, RuleRollouts: null } || !LatencySubject.DescribesSets(result)) return false;
         if (result.Subject is AnswerSubject.Liveness || ResultsTable.IsStory(result)) return true;
-        bool isSweep = result is not { Curve: null, Committees: null }
-            || (result.Arms is not [] && SweepTrend.HasLines(result));
+
+        // A sweep of words or of several factors has no single curve of outcomes.
+        bool isSweep = CurveLine.NumericFactor(result) is null && (result is not { Curve: null, Committees: null }
+            || (result.Arms is not [] && SweepTrend.HasLines(result)));
         return !result.NamesMetric && result.Subject is not AnswerSubject.Impact && !isSweep && !LoadText.Leads(result);
     }
 
@@ -68,8 +78,8 @@ internal sealed class OutcomeAnswer
     {
         (Topic Topic, Prose? Text)[] told =
         [
-            (Topic.Expectations, ExpectationText.Sentence(result)), .. Harms(), .. Differences(), .. Costs(),
-            .. Achieved(), (OfChain is Topic.Liveness ? OfChain : OfPlan, Absent()),
+            (Topic.Expectations, ExpectationText.Sentence(result)), .. OfSweep(), .. Harms(), .. Differences(),
+            .. Costs(), .. Achieved(), (OfChain is Topic.Liveness ? OfChain : OfPlan, Absent()),
             (Topic.Study, names.Unmarked()),
         ];
         IEnumerable<AnswerClaim> claims = told.Where(one => one.Text is not null).Select((one, i) =>
@@ -80,10 +90,45 @@ internal sealed class OutcomeAnswer
         { Prepended = [.. claims, .. seeds.All], MayLead = true, DependsOnSeeds = Absent() is not null };
     }
 
+    /// <summary>A sweep opens with what differs between its levels, even if something graver is rare.</summary>
+    private IEnumerable<(Topic, Prose?)> OfSweep()
+    {
+        if (Leading is not { Kinds: var kinds }) return LeadingTimes().Select(OfStudy);
+        if (IsCountedByRole(kinds[0]) && result.Arms is not [])
+        {
+            IEnumerable<Prose> curves = [.. new CurveText(result) { NamesAxis = names.LacksKey }.OfDivergence()];
+            names.LacksKey = false;
+            return [.. curves.Select(OfStudy), (Topic.Reason, ReasonText.WhyNodesDiverged(result))];
+        }
+
+        bool isOfStalls = kinds[0].Rule.Rank is OutcomeRank.Stall;
+        FindingRule[] rules = isOfStalls ? [OtherOutcomes.Stall, OtherOutcomes.Pause] : [kinds[0].Rule];
+        Topic topic = rules[0].Rank is OutcomeRank.Losses ? Topic.Losses : OfChain;
+        Prose?[] told =
+        [
+            .. kinds.OrderByDescending(kind => kind.Occurrences.Max(one => one.Size?.Value)).SelectMany(sentences.Tell),
+            Spared(rules[0].Absence ?? "that did not happen", rules),
+        ];
+        return told.Select(sentence => (topic, sentence));
+
+        static (Topic, Prose?) OfStudy(Prose sentence) => (Topic.Study, sentence);
+    }
+
+    /// <summary>The times that differ between a sweep's levels, if no outcome does.</summary>
+    private IEnumerable<Prose> LeadingTimes()
+    {
+        if (!OpensWithTimes) return [];
+        return plan.Activations is [] ? WaitSentences() : plan.Sentences(sentences).Take(1);
+    }
+
+    private IEnumerable<Prose> WaitSentences() => ToldWaits(result)
+        .Where(one => one.Latency.Name != LargestDifference?.Metric || result.IsDisturbed || OpensWithTimes)
+        .OrderBy(one => OpensWithTimes && one.Contrasted is null).SelectMany(one => one.Sentences(sentences));
+
     /// <summary>The outcomes that are graver than a stall, and the sets that had none of them.</summary>
     private IEnumerable<(Topic, Prose?)> Harms()
     {
-        Diagnostic[] harms = [.. outcomes.Told.Where(one => one.Rule.Rank < OutcomeRank.Stall)];
+        Diagnostic[] harms = [.. Untold.Where(one => one.Rule.Rank < OutcomeRank.Stall)];
         foreach (Diagnostic harm in harms)
         {
             if (!IsCountedByRole(harm))
@@ -93,8 +138,9 @@ internal sealed class OutcomeAnswer
                 continue;
             }
 
-            yield return (Topic.Divergence,
-                DivergenceCounts.Of(result, names)?.Text() ?? DivergenceText.Conclusion(ArmText.ByLabel(result)));
+            yield return (Topic.Divergence, CurveLine.NumericFactor(result) is not null
+                ? Prose.Join("\n", sentences.Tell(harm))
+                : DivergenceCounts.Of(result, names)?.Text() ?? DivergenceText.Conclusion(ArmText.ByLabel(result)));
             yield return (Topic.Reason, ReasonText.WhyNodesDiverged(result));
         }
 
@@ -136,35 +182,35 @@ internal sealed class OutcomeAnswer
     /// <summary>The longest stall and pause, the wait, and the losses.</summary>
     private IEnumerable<(Topic, Prose?)> Costs()
     {
-        Diagnostic[] stalls = [.. outcomes.Told.Where(one => one.Rule.Rank is OutcomeRank.Stall)
+        Diagnostic[] stalls = [.. Untold.Where(one => one.Rule.Rank is OutcomeRank.Stall)
             .OrderByDescending(outcome => outcome.Occurrences.Max(one => one.Size?.Value))];
         foreach (Prose sentence in stalls.SelectMany(sentences.Tell)) yield return (OfChain, sentence);
         if (stalls is not [])
             yield return (OfChain, Spared(OtherOutcomes.Stall.Absence, OtherOutcomes.Stall, OtherOutcomes.Pause));
-        foreach (Diagnostic loss in outcomes.Told.Where(one => one.Rule.Rank is OutcomeRank.Losses))
+        foreach (Diagnostic loss in Untold.Where(one => one.Rule.Rank is OutcomeRank.Losses))
         {
             foreach (Prose sentence in sentences.Tell(loss)) yield return (Topic.Losses, sentence);
             yield return (Topic.Losses, Spared(loss.Rule.Absence, loss.Rule));
         }
 
-        foreach (Prose sentence in ToldWaits().SelectMany(one => one.Sentences(sentences)))
-            yield return (Topic.Study, sentence);
+        if (OpensWithTimes && plan.Activations is []) yield break;
+        foreach (Prose sentence in WaitSentences()) yield return (Topic.Study, sentence);
     }
 
     /// <summary>The tail shows a disturbance best, unless it falls on lost transactions. Without one, the median counts
     /// too.</summary>
-    private IEnumerable<WaitQuantile> ToldWaits()
+    public static WaitQuantile[] ToldWaits(ScenarioResult result)
     {
         if (WaitQuantile.Find(result) is not [var median, var tail]) return [];
         if (tail.Told.Any(wait => wait.Worst.Median.Never is not null))
             return median.Told.Any(wait => wait.Worst.Median.Never is not null) ? [] : [median];
         bool needsMedian = median.Told.All(wait => wait.Before is null)
             || median.Told.Any(wait => wait.After is not null);
-        WaitQuantile[] told = needsMedian ? [median, tail] : [tail];
-        return told.Where(one => one.Latency.Name != LargestDifference?.Metric || result.IsDisturbed);
+        return needsMedian ? [median, tail] : [tail];
     }
 
     private IEnumerable<(Topic, Prose?)> Achieved() => plan.Sentences(sentences)
+        .Skip(OpensWithTimes && plan.Activations is not [] ? 1 : 0)
         .Append(DiffersInRecovery ? null : plan.Recovered(sentences)).Select(sentence => (OfPlan, sentence));
 
     private Prose? Spared(string? absence, params FindingRule[] rules) =>

@@ -110,7 +110,6 @@ internal sealed class OutcomeSentences(ScenarioResult result, ReadoutNames names
     private string With(IEnumerable<FindingScope> scopes)
     {
         string[] sets = [.. scopes.Select(scope => scope.Set).OfType<string>().Distinct()];
-        if (result.Sets.Count == 1 || sets is []) return "";
-        return sets.Length == result.Sets.Count ? " with every set" : $" with {names.Sets(sets)}";
+        return result.Sets.Count == 1 || sets is [] ? "" : names.With(sets, denies);
     }
 }

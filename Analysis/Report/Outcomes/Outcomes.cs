@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report;
 internal sealed class Outcomes
 {
     /// <summary>A size differs from one that is smaller by more than this factor.</summary>
-    private const double SizeFactor = 1.25;
+    public const double SizeFactor = 1.25;
 
     /// <param name="result">The result, with the labels of its arms.</param>
     public Outcomes(ScenarioResult result, IEnumerable<Diagnostic> findings)

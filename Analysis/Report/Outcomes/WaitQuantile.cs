@@ -50,14 +50,15 @@ internal sealed record WaitQuantile(MetricDefinition Latency, IReadOnlyList<Wait
         Prose Clauses(Func<Wait, TypicalTime?> timeOf, bool hasBefore = true)
         {
             List<List<TypicalTime>> groups = TypicalTime.Grouped(Told.Select(timeOf).OfType<TypicalTime>());
-            Prose[] values = [.. groups.Select(same => TypicalTime.InWords(same) + In(same))];
-            if (groups.Count > FindingText.MostNamed) return $"ranged from {values[^1]} to {values[0]}";
+            if (groups.Count > FindingText.MostNamed) return $"ranged from {Placed(groups[^1])} to {Placed(groups[0])}";
             Verb[] verbs =
                 [.. groups.Select(same => hasBefore ? Change(same) : new Verb("was ", "", TypicalTime.InWords(same)))];
             return Join(", and ", verbs.Select((verb, i) =>
                 (i > 0 && verbs[i - 1].Words.Equals(verb.Words) ? verb.Again : verb.Words) + verb.Value
                 + In(groups[i])));
         }
+
+        Prose Placed(List<TypicalTime> same) => TypicalTime.InWords(same) + In(same);
 
         string In(List<TypicalTime> same) => where.In(same.Select(one => one.Sample));
     }

@@ -95,7 +95,8 @@ internal static class ChangeChart
         }
 
         string unit = course.Axis.Contains("(s)") ? " s" : "";
-        if (waits is not []) yield return new("", course.Axis, 0, end, waits) { Unit = unit, Callouts = dropouts };
+        if (waits is not [])
+            yield return new("", course.Axis, 0, end, waits) { Spans = [0], Unit = unit, Callouts = dropouts };
         if (unfinished is not []) yield return new("", UnfinishedAxis, 0, end, unfinished) { Spans = [0], Unit = "%" };
     }
 

@@ -73,7 +73,7 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
             Spans = [0],
             Ceiling = ceiling,
             Callouts = peak?[1] > ceiling
-                ? [new(peak[0], ceiling, [Invariant($"up to {peak[1]:0.#} s")], Pen.Chain)]
+                ? [new(peak[0], ceiling, [Invariant($"cut off: up to {peak[1]:0.#} s")], Pen.Chain)]
                 : [],
             Notes = [Note(sets, hasRecoveries: false)],
         };

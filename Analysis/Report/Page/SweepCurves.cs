@@ -14,16 +14,44 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
     private readonly string[] series = [.. arms.Select(arm => arm.Series).Distinct()];
 
     /// <summary>A chart for each of some metrics; none without a sweep.</summary>
-    public static Curves[] Of(ScenarioResult result, JudgedStudy? judged, IEnumerable<string> metrics)
+    public static Curves[] Of(ScenarioResult result, JudgedStudy? judged, IEnumerable<string> metrics) =>
+        Along(result) is not { } sweep ? [] :
+        [
+            .. metrics.Select(metric => new MetricMarks(result, judged, metric))
+                .Where((metric, i) => i == 0 || metric.IsMeasured).DistinctBy(metric => metric.Axis).Select(sweep.Of),
+        ];
+
+    /// <summary>A chart of what is no metric, such as an outcome; null without a sweep.</summary>
+    /// <param name="markOf">Gives a sample's value, with that value in words as its story; null if it is unknown.
+    /// </param>
+    public static Curves? Of(ScenarioResult result, string title, string axis, Func<ScopedRuns, Mark?> markOf)
+    {
+        return Along(result)?.Chart(title, summary: "", result.Conditions, RowOf, (condition, rows) =>
+            new Facet(result.Conditions is [_] ? "" : BugTable.Heading(result, condition), axis, [.. rows]));
+
+        ChartRow RowOf(int series, string set, string condition)
+        {
+            if (result.IsCancelled(set, condition)) return new ChartRow(set, OverrideText.NotTested, []);
+            ScopedRuns? sample = result.SamplesOf(set)
+                .FirstOrDefault(one => (one.Scope.Condition ?? result.Conditions[0]) == condition);
+            if (sample is null || markOf(sample) is not { } mark) return new ChartRow(set, "unknown", []);
+            return new ChartRow(set, mark.Story, [mark with
+            {
+                Series = series,
+                Story = $"{Series.LabelOf(result, set)}{MetricFormatter.Under(condition, result)}: {mark.Story}.",
+                Set = set,
+                Scenario = condition == result.Conditions[0] ? null : $"{result.Scenario}@{condition}",
+            }]);
+        }
+    }
+
+    private static SweepCurves? Along(ScenarioResult result)
     {
         StudyArm[] arms = result.Arms is [] ? SweepLabels.Arms(result)
             : [.. result.Arms.Where(arm => arm.Factors.Count > 0 && result.Sets.Any(set => set == arm.Set))
                 .Select(AxisFirst)];
-        if (arms.Length < (result.Arms is [] ? 2 : 1)) return [];
-        SweepCurves sweep = new(result, [.. arms.OrderBy(arm => arm.Factors[0].Value ?? double.PositiveInfinity)]);
-        return [.. metrics.Select(metric => new MetricMarks(result, judged, metric))
-            .Where((metric, i) => i == 0 || metric.IsMeasured).DistinctBy(metric => metric.Axis)
-            .Select(sweep.Of)];
+        if (arms.Length < (result.Arms is [] ? 2 : 1)) return null;
+        return new(result, [.. arms.OrderBy(arm => arm.Factors[0].Value ?? double.PositiveInfinity)]);
 
         StudyArm AxisFirst(StudyArm arm)
         {
@@ -33,25 +61,29 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
         }
     }
 
-    private Curves Of(MetricMarks metric)
+    private Curves Of(MetricMarks metric) =>
+        Chart(MetricFormatter.Capitalized(metric.Called), metric.Summary, metric.Conditions, metric.RowOf,
+            metric.FacetOf) with
+        { IsZeroByConstruction = metric.IsAlwaysZero };
+
+    /// <param name="rowOf">Gives the value of a series' set under a condition.</param>
+    /// <param name="facetOf">Gives a condition's rows their axis.</param>
+    private Curves Chart(string called, string summary, IEnumerable<string> conditions,
+        Func<int, string, string, ChartRow> rowOf, Func<string, IEnumerable<ChartRow>, Facet> facetOf)
     {
         string factor = MetricFormatter.InLowerCase(arms[0].Factors[0].Label);
-        string called = MetricFormatter.Capitalized(metric.Called);
         var panels = arms.GroupBy(arm => arm.Panel).ToArray();
         var drawn = panels.Intersect(panels.OrderBy(panel => !panel.Any(arm => arm.Set == result.Lowest?.Cell.Set))
             .Take(result.Arms is [] ? MostPanels : panels.Length)).ToArray();
         string part = drawn.Length < panels.Length
             ? FormattableString.Invariant($"; {drawn.Length} of {panels.Length} panels")
             : "";
-        IEnumerable<Facet> facets = from condition in metric.Conditions
+        IEnumerable<Facet> facets = from condition in conditions
                                     from panel in drawn
-                                    select FacetOf(metric, [.. panel], condition);
-        return new Curves(called, $"{called} by {factor} ({metric.Summary}{part})", factor,
-            [.. series.Select(SeriesOf)], [.. facets])
-        {
-            Levels = [.. arms.Select(arm => arm.Factors[0])],
-            IsZeroByConstruction = metric.IsAlwaysZero,
-        };
+                                    select FacetOf([.. panel], condition, rowOf, facetOf);
+        string title = summary is "" ? $"{called}, by {factor}{part}" : $"{called} by {factor} ({summary}{part})";
+        return new Curves(called, title, factor, [.. series.Select(SeriesOf)], [.. facets])
+        { Levels = [.. arms.Select(arm => arm.Factors[0])] };
     }
 
     /// <summary>Outside an upgrade study, each point of a line is a set with a marker of its own.</summary>
@@ -64,11 +96,12 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
 
     private bool IsInFlowGo(string line) => arms.Any(arm => arm.IsInFlowGo && arm.Series == line);
 
-    private Facet FacetOf(MetricMarks metric, StudyArm[] panel, string condition)
+    private Facet FacetOf(StudyArm[] panel, string condition,
+        Func<int, string, string, ChartRow> rowOf, Func<string, IEnumerable<ChartRow>, Facet> facetOf)
     {
         (StudyArm Arm, ChartRow Row)[] points =
-            [.. panel.Select(arm => (arm, metric.RowOf(Array.IndexOf(series, arm.Series), arm.Set, condition)))];
-        Facet facet = metric.FacetOf(condition, points.GroupBy(one => one.Arm.Factors[0].Text)
+            [.. panel.Select(arm => (arm, rowOf(Array.IndexOf(series, arm.Series), arm.Set, condition)))];
+        Facet facet = facetOf(condition, points.GroupBy(one => one.Arm.Factors[0].Text)
             .Select(level => new ChartRow(level.Key, "", [.. level.SelectMany(one => one.Row.Marks)])));
         string[] names = [facet.Title, SweepLabels.Named(panel[0].Factors.Skip(1))];
         return facet with

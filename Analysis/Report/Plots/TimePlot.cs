@@ -58,7 +58,9 @@ internal sealed record TimePlot(string Title, params IReadOnlyList<TimeChart> Ch
         foreach (TimeChart chart in Charts)
         {
             y = canvas.Paragraph(chart.Name is "" ? Title : $"{Title}: {chart.Name}", Edge, y, Across) + 12;
-            TimeChart[] panes = [chart, .. chart.Below];
+            // The first pane names the bands.
+            TimeChart[] panes = [chart, .. chart.Below.Select(pane =>
+                pane with { Bands = [.. pane.Bands.Select(band => band with { Label = "" })] })];
             double height = Math.Max(300, 620 / (panes.Length * Charts.Count));
             double margin = panes.Max(pane => ValueScale(pane, height, 0).MarginFor(pane.Axis));
             foreach (TimeChart pane in panes) y = DrawPane(canvas, pane, (Edge, y, Across, height), margin) + 8;

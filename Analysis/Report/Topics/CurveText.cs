@@ -26,6 +26,17 @@ internal sealed class CurveText(ScenarioResult result)
 
     private string[] CountedProblems => [.. Told.Select(one => one.CountedProblem).OfType<string>()];
 
+    private bool FollowsOutcomes => OutcomeAnswer.Applies(result);
+
+    /// <summary>The curves of a study's diverged runs, and of its diverged execution nodes if there are any.</summary>
+    public IEnumerable<Prose> OfDivergence()
+    {
+        string nodes = WindowMetrics.Diverged.Name;
+        bool hasNodes = result.Estimates.Any(one => one.Metric == nodes && one.Estimate?.Value > 0);
+        return new[] { Tally.DivergedRuns.Metric, nodes }.Take(hasNodes ? 2 : 1).SelectMany((metric, i) =>
+            new CurveMetric(result, lines, metric, isFirst: i == 0) { NamesAxis = i == 0 && NamesAxis }.Sentences());
+    }
+
     /// <summary>A sweep of the environment.</summary>
     public Claims Of(SweepCurve curve) => OfEnvironment(curve) with
     {
@@ -53,7 +64,7 @@ internal sealed class CurveText(ScenarioResult result)
     {
         SweepTrend trend = new(result, Asked(result).First());
         Contrast? gap = trend.BetweenSets();
-        string? advice = NoVerdictText.OnSeeds(result, gap ?? trend.Steepest);
+        string? advice = FollowsOutcomes ? null : NoVerdictText.OnSeeds(result, gap ?? trend.Steepest);
         return WithLines(study, Verdict(gap)) with { Provisos = [("seeds", advice)] };
     }
 
@@ -91,8 +102,7 @@ internal sealed class CurveText(ScenarioResult result)
     {
         if (limits.Applies && result is { HasDefaultMetric: true, Curve: null or { Levels: [] } })
             return [limits.Binding.Metric];
-        bool isNamed = CurveLine.NumericFactor(result) is not null
-            && !result.PrimaryMetrics.SequenceEqual(WindowMetrics.Primary);
+        bool isNamed = result.NamesMetric && CurveLine.NumericFactor(result) is not null;
         return Asked(result).OrderBy(metric => isNamed && !result.Decides.Contains(metric));
     }
 
@@ -107,6 +117,8 @@ internal sealed class CurveText(ScenarioResult result)
     /// <param name="verdicts">Null if the values are the conclusion.</param>
     private Claims WithLines(Claims claims, Prose? verdicts)
     {
+        // Without a metric, the outcomes are the Answer, and a verdict only follows them.
+        if (FollowsOutcomes) return claims with { Details = [verdicts] };
         Prose[] values = [.. Sentences];
         claims = claims with { ToldProblems = CountedProblems };
         if (verdicts is not null) return claims with { Conclusion = verdicts, Details = values };
@@ -115,11 +127,10 @@ internal sealed class CurveText(ScenarioResult result)
 
     private Claims OfEnvironment(SweepCurve curve)
     {
-        CurveProblems problems = new(result, lines) { Counted = CountedProblems };
-        return WithLines(new(Topic.Sweep), new CurveVerdicts(result, problems).Of(curve)) with
+        bool isRanked = !FollowsOutcomes || curve.Levels.Any(level => level.Decision.Winners is not []);
+        return WithLines(new(Topic.Sweep), isRanked ? new CurveVerdicts(result).Of(curve) : null) with
         {
-            Qualifiers = [problems.Text()],
-            ToldOnsets = problems.Told,
+            Details = [new UnjudgedLevels(result).Text()],
             Drawbacks = curve.Levels.SelectMany(level =>
                 DrawbackText.Lines(level.Result, [.. level.Result.Drawbacks.Where(ArmText.IsTold)])),
             Caveats = [("levels", Rounding()), ("levels", Pairing(curve))],

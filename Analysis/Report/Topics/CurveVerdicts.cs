@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>Tells which set is best at each level of the environment. Levels with one verdict share a sentence.
 /// </summary>
-internal sealed class CurveVerdicts(ScenarioResult result, CurveProblems problems)
+internal sealed class CurveVerdicts(ScenarioResult result)
 {
     /// <summary>Null if no level ranks any sets.</summary>
     public string? Of(SweepCurve curve)
@@ -91,11 +91,11 @@ internal sealed class CurveVerdicts(ScenarioResult result, CurveProblems problem
                 .Where(one => !DrawbackSummary.IsMechanism(one.Contrast.Metric))
                 .Select(one => result.Labelled(one.Contrast.Metric).Called).Distinct()];
             bool isBest = symptoms is "" && !NoVerdict.IsOnlyBound(level.Result, decision, only);
-            string despite = problems.Names(only) ? " despite its problem" : $" ({symptoms})";
+            string despite = symptoms is "" ? "" : $" ({symptoms})";
             if (outside == decision.Ranking.Count - 1)
-                return $"only {Named(leaders)} is shown to meet the limits{(symptoms is "" ? "" : despite)}";
+                return $"only {Named(leaders)} is shown to meet the limits{despite}";
             return $"{Named(leaders)} {(isBest ? SymptomText.IsBest(level.Result, only) : "leads")}"
-                + (outside > 0 ? " within the limits" : "") + typically + (symptoms is "" ? "" : despite)
+                + (outside > 0 ? " within the limits" : "") + typically + despite
                 + (worse is [] ? "" : $", but is worse in {OverrideText.Named(worse)}");
         }
     }

@@ -18,17 +18,17 @@ internal static class GravestProblems
             && result.Decision is { Outcome: DecisionOutcome.Inconclusive, Gains: [] } decision
             && decision.Ranking.All(set => set is { IsEligible: true, Beats: [] });
 
+        bool hasLevels = CurveLine.Told(result) is not [];
+
         // An inconclusive comparison may still say which set is ahead.
         HashSet<string?> untold = [.. lead.Favoured.Take(isOpen ? 1 : int.MaxValue), .. lead.Praised];
         foreach ((int rank, Diagnostic harm) in harms.Index())
         {
             Dictionary<FindingScope, RunCount> counts = ProblemRows.Counts(result, harm.Occurrences);
             var worst = counts.GroupBy(one => one.Key.Set).Select(set => set.MaxBy(one => one.Value.Share)).ToArray();
-            // A curve tells where a line's problem begins. Its sets are named again only beside others that fare alike.
-            double? mildest = worst.Where(one => !lead.ToldOnsets.Contains((harm.Code, one.Key.Set)))
-                .Min(one => (double?)one.Value.Share);
-            worst = [.. worst.Where(one => one.Value.Share >= mildest)];
-            bool isGrave = rank == 0 || harm.Rule.Mention is Mention.Always;
+            // A sweep tells the levels of each symptom that no other one explains.
+            bool isGrave = rank == 0 || harm.Rule.Mention is Mention.Always
+                || (hasLevels && harm.Occurrences.Any(one => !one.IsConsequence && !one.IsExplained));
             var told = worst.Where(one => untold.Remove(one.Key.Set) || isGrave).ToArray();
             if (harm.IsLate) yield return Claim(harm, Late(result, harm, harms, sentences), counts.Keys);
             if (harm.IsLate || told is []) continue;

@@ -34,7 +34,7 @@ internal sealed class LimitRange(ScenarioResult result)
     public string Text()
     {
         string subject = HasSeveral ? "The limits" : $"The limit on {Called(Binding)}";
-        string key = result.Sweep?.Key ?? SweepLabels.Axis(Lines[0].Points[0].Level);
+        string key = new LevelNames(result).Key;
         var alike = Lines.GroupBy(line => string.Join("; ", Clauses(line.Points, key: null))).ToArray();
         if (alike.Length > 1)
         {

@@ -25,7 +25,7 @@ internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
             Explanations = [Difference()],
         };
         Prose text = Own() is { } own ? Say($"{Observed()} {own}") : Observed();
-        if (result.Decision is not null) return claims with { Explanations = [text] };
+        if (result.Decision is not null || result.Sweep is not null) return claims with { Explanations = [text] };
 
         // A cell that something speaks against must not open the Answer.
         return result.SymptomsOf(cell.Set).Any() ? claims with { Details = [text] } : claims with { Preface = text };

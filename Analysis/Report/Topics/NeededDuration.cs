@@ -25,12 +25,13 @@ internal static class NeededDuration
             result.Problems.Max(problem => problem.NeededSeconds),
         ];
         // A curve's need follows from the findings, which may quote this duration.
-        return needs.Max() ?? CurveProblems.NeededSeconds(result);
+        return needs.Max() ?? new UnjudgedLevels(result).NeededSeconds();
     }
 
     /// <summary>Whether the results need longer runs before they need more seeds.</summary>
     public static bool PrecedesSeeds(ScenarioResult result) => WindowEnd(result) is not null
-        || ShortRuns.Of(result).Concat(Unfinished(result)).Any() || CurveProblems.NeededSeconds(result) is not null;
+        || ShortRuns.Of(result).Concat(Unfinished(result)).Any()
+        || new UnjudgedLevels(result).NeededSeconds() is not null;
 
     /// <summary>The end of the divergence window, if runs ended before it.</summary>
     private static double? WindowEnd(ScenarioResult result)

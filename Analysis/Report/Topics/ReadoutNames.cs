@@ -9,8 +9,9 @@ internal sealed class ReadoutNames(ScenarioResult result, bool isMarked = true)
 {
     private readonly HashSet<string> named = [];
 
-    /// <summary>Whether a swept parameter's key is still to be named. After that, its sets are called by their values.
-    /// </summary>
+    private LevelNames Levels => field ??= new(result);
+
+    /// <summary>Whether a sweep's factor is still to be named. After that, levels are called by their values.</summary>
     public bool LacksKey { get; set; }
 
     /// <summary>A set. The first mention says if flow-go lacks it.</summary>
@@ -18,6 +19,18 @@ internal sealed class ReadoutNames(ScenarioResult result, bool isMarked = true)
         Name(set) + (isMarked && named.Add(set) && !result.IsInFlowGo(set) ? ArmLabels.NotInFlowGo : "");
 
     public string Sets(IEnumerable<string> sets) => OverrideText.Named(result.Sets.Intersect(sets).Union(sets), Set);
+
+    /// <summary>Where something happened, after a space: with which sets, or at which levels of a sweep.</summary>
+    /// <param name="denies">Whether it follows a negation.</param>
+    public string With(string[] sets, bool denies)
+    {
+        if (Levels.Where(sets, LacksKey, denies) is not { } levels)
+            return sets.Length == result.Sets.Count ? " with every set" : $" with {Sets(sets)}";
+        LacksKey = false;
+        // The name of a line has its mark, but a phrase on all lines names none.
+        if (!Levels.AreAllAlike(sets)) named.UnionWith(sets);
+        return levels;
+    }
 
     /// <summary>A sentence on the sets that flow-go lacks, and that no line has named; null for none.</summary>
     public string? Unmarked() =>
@@ -34,10 +47,9 @@ internal sealed class ReadoutNames(ScenarioResult result, bool isMarked = true)
 
     private string Name(string set)
     {
-        if (result.Sweep is null || result.LevelsOf(set).FirstOrDefault() is not { } level)
-            return SweepLabels.InFull(result, set);
+        if (Levels.LevelOf(set) is not { } level) return SweepLabels.InFull(result, set);
         if (!LacksKey) return SweepLabels.Brief(level);
         LacksKey = false;
-        return SweepLabels.InFull(result, set);
+        return Levels.WithKey(level);
     }
 }

@@ -122,7 +122,7 @@ public sealed class ScheduleCaseTests
     public void The_healthy_level_of_a_testbed_has_no_problem() => Assert.That(
         Result($"{Testbed}; faults: [ {{ crash: {{ role: consensus, count: 1 }}, during: 0s.. }} ]; may-halt: true; "
             + "sweep: { faults.crash.count: [0, 2] }").Answer,
-        Does.Match(@"first level with a problem is .*2 \(halt").And.Not.Contain("schedule"));
+        Does.Match("Finalization halted .* at .*2").And.Not.Contain("schedule"));
 
     [TestCase("parameters: { cruise-ctl-enabled: false }; duration: 70s")]
     [TestCase($"{Testbed}; parameters: {{ cruise-ctl-enabled: true, cruise-ctl-max-view-duration: 400ms }}")]

@@ -41,11 +41,11 @@ public sealed class CurveTests
         Assert.That(new FigureCharts(curve, null).Sweep[0].Series.Select(line => line.Name), Is.EqualTo(["a", "b"]));
     }
 
-    [TestCase("crash.share: [60%, 0%, 40%]", "2 of 5 nodes (40%) offline (halt)")]
-    [TestCase("uplink: [1bps, 2bps, 1Gbps], crash.share: [0%]", "uplink 2bps (halt)")]
-    public void The_first_problem_is_that_of_the_mildest_level(string sweep, string words) => Assert.That(
+    [TestCase("crash.share: [60%, 0%, 40%]", "from 2 of 5 nodes (40%) offline up to 3 of 5 nodes (60%)")]
+    [TestCase("uplink: [1bps, 2bps, 1Gbps], crash.share: [0%]", "from uplink 1bps up to 2bps")]
+    public void A_problem_is_told_with_its_levels(string sweep, string words) => Assert.That(
         Run($"faults: [{Crash}]", "duration: 90s", $"sweep: {{ {sweep} }}").Answer,
-        Does.Contain($"The first level with a problem is {words}"));
+        Does.Contain(words));
 
     [Test]
     public void The_environment_is_the_axis_and_a_column_of_numbers()
@@ -96,8 +96,8 @@ public sealed class CurveTests
         Assert.That(result.Curve!.Levels.Select(level => level.Sets.Count), Is.EqualTo([2, 2]));
         Assert.That(result.Contrasts.Select(one => result.LevelsOf(one.Set).Except(result.LevelsOf(one.Reference))),
             Is.Not.Empty.And.All.Empty);
-        Assert.That(result.Claims.Select(one => one.Sentence), Has.Some.StartsWith("Nodes diverged, by added link")
-            .And.Some.Contains("with a problem:\n  rolling + chunks affected 50%: added link latency 0s"));
+        Assert.That(result.Claims.Select(one => one.Sentence),
+            Has.Some.Contains("halted in 1 of 1 run at every level of added link latency with rolling"));
         Assert.That(new FigureCharts(result, null).Sweep[0].Levels.Select(level => level.Value).Distinct(),
             Is.EqualTo((double?[])[0, 0.05]));
     }
@@ -119,7 +119,7 @@ public sealed class CurveTests
     }
 
     [TestCase("decides: [wait-to-finality-p50]")]
-    [TestCase("sets: [{ name: a }, { name: b, hotstuff-min-timeout: 2s }]")]
+    [TestCase("decides: [wait-to-finality-p50], sets: [{ name: a }, { name: b, hotstuff-min-timeout: 2s }]")]
     public void A_disturbed_curve_gives_during_and_after_and_no_pooled_latency(string keys)
     {
         ScenarioResult result = Run(keys, "duration: 9m", "sweep: { crash.share: [0%, 20%] }",

@@ -29,7 +29,8 @@ public sealed class SweepLineTests
 
     [Test]
     public void The_verdicts_by_level_come_first() => Assert.That(
-        Answer(Run(Sets, $"faults: [{Crash}], duration: 90s, sweep: {{ crash.share: [0%, 40%] }}"))[0].Sentence,
+        Answer(Run(Sets, $"faults: [{Crash}], duration: 90s, sweep: {{ crash.share: [0%, 40%] }}",
+            "decides: [wait-to-finality-p50]"))[0].Sentence,
         Does.Match("^At offline share 0%, .*\nAt offline share 40%, every set halts.$"));
 
     [Test, Long]

@@ -1,0 +1,51 @@
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Says where along a sweep something happened, by the levels' values.</summary>
+internal sealed class LevelNames(ScenarioResult result)
+{
+    private readonly CurveLine[] lines = CurveLine.Told(result);
+
+    /// <summary>A parameter's key, or what the axis of another sweep is called.</summary>
+    public string Key => result.Sweep?.Key ?? SweepLabels.Axis(lines[0].Points[0].Level);
+
+    /// <summary>A set's level, if that alone tells it from the others; otherwise null.</summary>
+    public FactorLevel? LevelOf(string set) => lines is [var only] && CurveLine.NumericFactor(result) is not null
+        ? only.Points.FirstOrDefault(point => point.Set == set).Level
+        : null;
+
+    /// <summary>For instance <c> from 10% up to 30% with hcu</c>. Null if a set is on no line, or the lines differ too
+    /// much for one sentence.</summary>
+    public string? Where(IReadOnlyCollection<string> sets, bool namesKey, bool denies)
+    {
+        if (sets.Except(lines.SelectMany(line => line.Points, (_, point) => point.Set)).Any()) return null;
+        IGrouping<string, CurveLine>[] alike = [.. lines
+            .Where(line => line.Points.Any(point => sets.Contains(point.Set)))
+            .GroupBy(line => SweepLabels.Ranges(Marked(line)))];
+        if (alike.Length > FindingText.MostNamed || lines.Any(line => line.Points.Count == 1)) return null;
+        string all = denies ? " at any level" : " at every level";
+        return string.Join(denies ? ", or" : ", and", alike.Select((same, i) => Phrase([.. same], namesKey && i == 0)));
+
+        string Phrase(CurveLine[] same, bool hasKey)
+        {
+            string with = same.Length == lines.Length ? "" : $" with {CurveLine.Names(same)}";
+            if (!IsWhole(same[0])) return $" {SweepLabels.Ranges(Marked(same[0]), hasKey ? WithKey : null)}{with}";
+            if (hasKey) return $"{all} of {Key}{with}";
+            return with is "" ? all : with;
+        }
+
+        bool IsWhole(CurveLine line) => line.Points.All(point => sets.Contains(point.Set));
+
+        IEnumerable<(FactorLevel, bool)> Marked(CurveLine line) =>
+            line.Ascending.Select(point => (point.Level, sets.Contains(point.Set)));
+    }
+
+    /// <summary>Whether some sets are the same levels of every line.</summary>
+    public bool AreAllAlike(IReadOnlyCollection<string> sets) =>
+        lines.DistinctBy(line => string.Concat(line.Ascending.Select(point => sets.Contains(point.Set)))).Count() == 1;
+
+    /// <summary>A level with its factor.</summary>
+    public string WithKey(FactorLevel level) =>
+        result.Sweep is null ? SweepLabels.InWords(level) : $"{Key}={SweepLabels.Brief(level)}";
+}

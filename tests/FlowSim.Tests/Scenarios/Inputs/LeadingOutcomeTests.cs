@@ -1,0 +1,100 @@
+using System.Text.Json;
+using FlowSim.Tests.Answers;
+using static FlowSim.Tests.Scenarios.Inputs.SomeInputs;
+
+namespace FlowSim.Tests.Scenarios.Inputs;
+
+/// <summary>A sweep without a metric opens with the outcome that differs between its levels, and plots that.</summary>
+public sealed class LeadingOutcomeTests
+{
+    private const string Outages = "faults: [{ crash: { role: consensus }, during: 20s..25s }], duration: 4m, "
+        + "sweep: { crash.during: [20s..90s, 20s..25s, 20s..40s] }";
+
+    [Test]
+    public void The_stall_is_told_and_drawn_by_level()
+    {
+        (string[] answer, string title, double[] drawn) = Run(Outages);
+
+        Assert.That(answer[0], Does.Match(@"^Finalization stalled for 7\d s at outage length 70s"));
+        Assert.That(answer, Has.Member("Nothing stalled at 5s.").And.One.Contains("outage length"));
+        Assert.That(title, Does.StartWith("Longest stall or pause"));
+        Assert.That(drawn, Is.EqualTo([0, 20, 70]).Within(3));
+    }
+
+    [Test]
+    public void A_halt_is_told_from_the_level_at_which_it_begins()
+    {
+        (string[] answer, _, double[] drawn) =
+            Run($"faults: [{Crash}], duration: 90s, may-halt: true, sweep: {{ crash.share: [60%, 0%, 40%] }}");
+
+        Assert.That(answer[0], Does.StartWith("Finalization halted").And.Contain("from 2 of 5 nodes (40%) offline up"));
+        Assert.That(drawn, Is.EqualTo([0, 100, 100]));
+    }
+
+    [Test]
+    public void Without_an_outcome_the_wait_leads()
+    {
+        (string[] answer, string title, double[] drawn) = Run("sweep: { target-view-time: [800ms, 400ms] }");
+
+        Assert.That(answer[0], Does.Match(@"^The median finality latency .* at target-view-time=800ms, .* at 400ms"));
+        Assert.That(title, Does.StartWith("Median finality latency"));
+        Assert.That(drawn[1], Is.GreaterThan(1.5 * drawn[0]));
+    }
+
+    [Test]
+    public void With_a_deciding_metric_each_symptom_follows_its_curve()
+    {
+        (string[] answer, string title, _) = Run(Outages, "decides: [longest-finality-gap]");
+
+        Assert.That(answer[0], Does.Match("^Longest finalization stall is .* at outage length 5s, .* at 20s and"));
+        Assert.That(answer[1], Does.Match(@"^Finalization stalled .* at 70s\.$"));
+        Assert.That(title, Does.StartWith("Longest finalization stall"));
+    }
+
+    /// <summary>No execution node can diverge, so their line would be zero by construction.</summary>
+    [Test, Long]
+    public void Late_operators_lengthen_the_pause()
+    {
+        (string[] answer, string title, double[] drawn) = Run(
+            "nodes: { consensus: 4, collection: 2, execution: 7, verification: 6, access: 1 }, seeds: 1..2",
+            "upgrade-study: { strategies: [hcu], change: { chunks-affected: 0.001% }, verifiers: by-operator, "
+                + "rollout: { roles: execution-and-verification, late: { share: 30%, by: 3m } }, "
+                + "drain: { window: 10s } }",
+            "sweep: { late: [0%, 90%] }");
+
+        Assert.That(answer[0], Does.Match(@"stalled for .*3\.\d min at late operators 90%"));
+        Assert.That(answer[1], Does.Match(@"paused for .*4\d s at 0%"));
+        Assert.That(title, Does.StartWith("Longest stall or pause"));
+        Assert.That(drawn, Is.EqualTo([44, 210]).Within(15));
+    }
+
+    [Test, Long]
+    public void Each_share_of_ready_nodes_has_its_activation()
+    {
+        (string[] answer, _, _) = Run(
+            "nodes: { consensus: 10, collection: 2, execution: 2, verification: 3, access: 1 }, duration: 6m",
+            "protocol: { safety-threshold: 20 }, sweep: { upgrade.strategy.share: [67%, 90%] }",
+            """
+            upgrade: { strategy: { name: when-ready, share: 90%, within: 100 },
+              images: [{ name: old, version: 0.42.0, protocol-versions: [0, 2] },
+                { name: new, version: 0.43.0, protocol-versions: [0, 3] }],
+              operators: { downtime: 5s, swap-delay: 10s }, releases: [{ at: 0s, image: new }],
+              rollouts: [{ image: new, of: { except: [slow] }, from: 10s, window: 1m, max-offline: 10% },
+                { image: new, of: { group: slow, role: consensus, count: 3 }, from: 4m, window: 30s,
+                  max-offline: 10% }] }
+            """);
+
+        Assert.That(answer, Has.One.Match(@"^The upgrade activated at [45]\.\d min at \S*90%, and at .* at 67%\.$"));
+    }
+
+    private static (string[] Answer, string Title, double[] Drawn) Run(params string[] keys)
+    {
+        using Tiny tiny = new(Text(keys));
+        string error = tiny.AsTyped("run").Error;
+        Assert.That(tiny.LastResult, Is.Not.Null, error);
+        JsonElement main = tiny.Html().GetProperty("main");
+        IEnumerable<JsonElement> marks = main.All("facets")[0].All("rows").SelectMany(row => row.All("marks"));
+        return (tiny.LastResult.Answer.Split('\n'), main.Text("title")!,
+            [.. marks.Select(mark => mark.GetProperty("value").GetDouble())]);
+    }
+}
