@@ -33,11 +33,13 @@ internal static class RunStalls
         (CensorsMetrics(one), EndsRun(one), one.OwnDisruption?.WasDiagnosed is true, one.OwnDisruption?.Held,
             one.Simulated.Length));
 
-    /// <summary>The longest planned pause, or the longest other stall that is no part of a halt; null for none.
-    /// </summary>
-    public static RunStall? Longest(Measurement run, bool isPlanned) => Of(run)
+    /// <summary>The planned pauses, or the other stalls that are no part of a halt.</summary>
+    public static IEnumerable<RunStall> Told(Measurement run, bool isPlanned) => Of(run)
         .Where(one => one.Length.Seconds.Value > ShortestTold.TotalSeconds && one.IsPlanned == isPlanned)
-        .Where(IsOfItsOwn).MaxBy(one => one.Length.Seconds.Value);
+        .Where(IsOfItsOwn);
+
+    public static RunStall? Longest(Measurement run, bool isPlanned) =>
+        Told(run, isPlanned).MaxBy(one => one.Length.Seconds.Value);
 
     /// <summary>Whether a run halted. A run of which only the metrics are known has no stalls to ask.</summary>
     public static bool HasHalt(Measurement run)

@@ -108,8 +108,8 @@ internal static class StallCauses
             StallCause.MissingCollection when AreAll(NodeStallState.Leaving) => new("leaving execution nodes",
                 $"{block} needed leaving execution nodes, which collection nodes no longer served"),
             StallCause.MissingCollection => new("a missing collection", $"no node could serve a collection of {block}"),
-            StallCause.TooFewExecutionNodes => new("too few execution nodes",
-                $"too few execution nodes could supply {(found.IsExecuted ? "chunk data" : "a result")} for {block}",
+            StallCause.TooFewExecutionNodes => new("too few execution nodes", "too few execution nodes " + (isGeneral
+                ? "were available" : $"could supply {(found.IsExecuted ? "chunk data" : "a result")} for {block}"),
                 CauseTrait.LacksNodes),
             StallCause.NoMatchingResults => new("no two execution nodes have the same result",
                 $"no two execution nodes have the same result for {block}", CauseTrait.BlocksSeal),

@@ -15,8 +15,12 @@ internal static class NextSteps
             result is { Decides: [_, ..], HasDefaultMetric: false, Committees: null, Arms: [], Curve: { } curve }
                 ? curve.Levels.Select(level => level.Result)
                 : [];
-        string? duration = NeededDuration.PrecedesSeeds(result) ? NeededDuration.Of(result) : null;
-        if (duration is null && ShortTailText.Advice(result) is { } advice)
+
+        // Outcomes need the whole plan, but no period for a verdict.
+        bool hasVerdicts = outcomes is null or { ComparesMetrics: true };
+        bool isShort = hasVerdicts ? NeededDuration.PrecedesSeeds(result) : NeededDuration.CutsPlanShort(result);
+        string? duration = isShort ? NeededDuration.Of(result) : null;
+        if (duration is null && hasVerdicts && ShortTailText.Advice(result) is { } advice)
             yield return new LabelledLine("lengthen", advice);
         if (duration is not null)
         {

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Result.FindingSeverity;
@@ -29,7 +30,11 @@ public static class FindingCatalogue
             text => text.InRuns("Two blocks of one height were finalized", "do not use the metrics of those runs"),
             "Two blocks were finalized at one height, because more nodes were Byzantine or lost their disks than the "
             + "protocol tolerates. No divergence rate counts such a run.")
-        { Concern = Concern.Failure, Rank = OutcomeRank.Unsafe, IsIn = run => run.ForkedSince is not null },
+        {
+            Concern = Concern.Failure, Rank = OutcomeRank.Unsafe, IsIn = run => run.ForkedSince is not null,
+            Absence = "the chain did not fork",
+            IsAtStake = run => RunStalls.Of(run).Any(stall => stall.Cause?.Cause is StallCause.LostQuorum),
+        },
         new(Harm.Halt.Code, "Finalization or sealing halted", Critical, HaltFindings.Halts, HaltFindings.SayHalts,
             "Finalization or sealing was [halted](../read-results.md#symptoms) when the run ended, or when "
             + "the divergence window closed. `cause` is `finalization`, `finalization-may-resume`, `execution-fork`, "
@@ -46,7 +51,8 @@ public static class FindingCatalogue
             "An incorrect execution result was sealed, in the divergence window or after it.")
         {
             Concern = Concern.Divergence, Rank = OutcomeRank.Unsafe, Mention = Mention.Always,
-            Tally = Tally.IncorrectSeals, IsIn = Harm.IncorrectSeal.IsIn,
+            Tally = Tally.IncorrectSeals, IsIn = Harm.IncorrectSeal.IsIn, Absence = "no incorrect result was sealed",
+            IsAtStake = run => run.Divergence?.Cases.Any(one => one.Divergence is not null) is true,
         },
         new(RunFindings.Outage, "The chain stalled", Critical, HaltFindings.Outages, HaltFindings.SayOutages,
             "`finalization`, `execution` or `sealing` (the `cause`) stalled for a minute or more beyond a planned "
@@ -180,7 +186,8 @@ public static class FindingCatalogue
         {
             // It always follows a missed deadline, so its cause needs no row.
             Rank = OutcomeRank.FailedPlan, Tally = Tally.Fallbacks, ListsCauses = false,
-            Ending = SymptomFindings.EndOfFallback,
+            Ending = SymptomFindings.EndOfFallback, Absence = "no epoch fallback mode began",
+            IsAtStake = run => run.IsDisturbed && run[EpochMetrics.Switchovers.Name] > 0,
             IsIn = run => run is { ForkedSince: null, Divergence.FallbackAt: not null },
             CauseIn = run => Symptoms.Of(run).FirstOrDefault(one => one.Kind is SymptomKind.EpochFallback)?.Cause,
         },

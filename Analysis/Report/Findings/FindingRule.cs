@@ -82,6 +82,9 @@ public sealed record FindingRule
     /// <summary>Says that it did not happen; null if nothing does.</summary>
     internal string? Absence { get; init; }
 
+    /// <summary>Whether a run came so close to it that readers would ask; null if they never do.</summary>
+    internal Func<Measurement, bool>? IsAtStake { get; init; }
+
     /// <summary>Whether the sentence of another outcome covers an occurrence.</summary>
     internal Func<Occurrence, bool> IsRetold { get; init; } = _ => false;
 

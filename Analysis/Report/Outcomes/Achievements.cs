@@ -36,12 +36,23 @@ internal sealed class Achievements(ScenarioResult result)
         }
     }
 
+    /// <summary>How long it took to recover from a stall, unless the return to the schedule tells that.</summary>
+    public TypicalTime[] CatchUps => Recoveries is not [] ? [] :
+    [
+        .. result.Samples.Where(sample => sample.Runs.All(run => KeepsItsClock(run) && HasEndedStall(run)))
+            .Select(sample => TypicalTime.Read(sample, PeriodMetrics.RecoveryLength.Name))
+            .OfType<TypicalTime>().Where(one => one.Median.Value > RunStalls.ShortestTold.TotalSeconds),
+    ];
+
     /// <summary>The runs that ended before their rollout, although nothing held that up.</summary>
     public Occurrence[] Unfinished => [.. OtherOutcomes.InRuns(result, run =>
         Rollouts(run).Any(rollout => rollout.Until > run.Periods!.End) && !IsHeldUp(run) && !RunStalls.HasHalt(run))];
 
-    public Prose? Recovered(OutcomeSentences where) =>
-        Recoveries is [_, ..] times ? Say($"The return to the epoch's schedule took {Times("", times, where)}.") : null;
+    public Prose? Recovered(OutcomeSentences where)
+    {
+        if (Recoveries is [_, ..] times) return $"The return to the epoch's schedule took {Times("", times, where)}.";
+        return CatchUps is [_, ..] some ? Say($"After the disturbance, recovery took {Times("", some, where)}.") : null;
+    }
 
     public IEnumerable<Prose> Sentences(OutcomeSentences where)
     {
@@ -82,6 +93,8 @@ internal sealed class Achievements(ScenarioResult result)
     }
 
     private static int Switchovers(Measurement run) => (int)(run[EpochMetrics.Switchovers.Name] ?? 0);
+
+    private static bool HasEndedStall(Measurement run) => RunStalls.Longest(run, isPlanned: false) is { IsOpen: false };
 
     private static bool KeepsItsClock(Measurement run) => run.Clock is null && !CensoredValues.EndsHalted(run);
 

@@ -86,8 +86,11 @@ internal static class OtherOutcomes
     /// <summary>That a short stall ended goes without saying.</summary>
     private static string EndOfStall(Occurrence[] some)
     {
-        if (some[0].Longest!.IsOpen) return ", and had not resumed at the end";
-        return some[0].Longest!.IsOutage ? ", and then resumed" : "";
+        RunStall longest = some[0].Longest!;
+        if (longest.IsOpen) return ", and had not resumed at the end";
+        if (RunStalls.Told(longest.Run, isPlanned: false).Count(one => one.Stage == longest.Stage) > 1)
+            return ", and it stalled more than once";
+        return longest.IsOutage ? ", and then resumed" : "";
     }
 
     private static IEnumerable<Occurrence> DetectStalls(ScenarioResult result, bool isPlanned) =>

@@ -151,9 +151,10 @@ internal sealed class OutcomeAnswer
                 yield return (Topic.Divergence, new ReadoutCounts(result, names).CalculatedRisk(metric));
         }
 
-        if (harms.All(IsCountedByRole)) yield break;
-        string? absence = harms is [var only] ? only.Rule.Absence : null;
-        yield return (OfChain, Spared(absence ?? "none of this happened", [.. harms.Select(one => one.Rule)]));
+        FindingRule[] others = [.. harms.Where(harm => !IsCountedByRole(harm)).Select(harm => harm.Rule)];
+        if (others is []) yield break;
+        string absence = others is [var only] ? only.Absence ?? "that did not happen" : "none of this happened";
+        yield return (OfChain, Spared(absence, others));
     }
 
     private bool IsCountedByRole(Diagnostic harm) =>
@@ -194,7 +195,8 @@ internal sealed class OutcomeAnswer
         }
 
         if (OpensWithTimes && plan.Activations is []) yield break;
-        foreach (Prose sentence in WaitSentences()) yield return (Topic.Study, sentence);
+        IEnumerable<Prose> finality = WaitQuantile.OfFinality(outcomes).SelectMany(one => one.Sentences(sentences));
+        foreach (Prose sentence in finality.Concat(WaitSentences())) yield return (Topic.Study, sentence);
     }
 
     /// <summary>The tail shows a disturbance best, unless it falls on lost transactions. Without one, the median counts
@@ -225,6 +227,7 @@ internal sealed class OutcomeAnswer
         string?[] facts =
         [
             AbsenceOf(rule => rule.Rank is OutcomeRank.Stall) ?? AbsenceOf(rule => rule.Rank is OutcomeRank.Halt),
+            .. outcomes.Escalations().Select(rule => rule.Absence),
             NoDivergence(), AbsenceOf(rule => rule.Rank is OutcomeRank.LostNodes),
             AbsenceOf(rule => rule.Code is LossFindings.Code),
         ];

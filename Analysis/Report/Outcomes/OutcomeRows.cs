@@ -35,12 +35,15 @@ internal sealed class OutcomeRows(Outcomes outcomes)
     /// <param name="hasWaits">Whether the scenario names no metric.</param>
     public OutcomeRow[] All(bool hasWaits)
     {
-        IEnumerable<OutcomeRow> rows = outcomes.All.Where(one => one.CountsRuns).SelectMany(OfOutcome);
+        IEnumerable<OutcomeRow> rows = outcomes.All.Where(one => one.CountsRuns)
+            .SelectMany(one => hasWaits ? WithoutRetoldSize(one) : OfOutcome(one));
         if (!hasWaits) return [.. rows];
         Achievements plan = new(result);
-        IEnumerable<OutcomeRow> times = WaitQuantile.Find(result).SelectMany(OfWaits)
+        IEnumerable<OutcomeRow> times = WaitQuantile.OfFinality(outcomes).Concat(WaitQuantile.Find(result))
+            .SelectMany(OfWaits)
             .Append(OfTimes("Time of the activation", plan.Activations))
-            .Append(OfTimes("Return to the epoch's schedule", plan.Recoveries));
+            .Append(OfTimes("Return to the epoch's schedule", plan.Recoveries))
+            .Append(OfTimes("Recovery after the disturbance", plan.CatchUps));
         return [.. rows, .. times.Where(row => row.Cells.Count > 0)];
     }
 
@@ -60,6 +63,12 @@ internal sealed class OutcomeRows(Outcomes outcomes)
         ? new(new KeyCell(size.Narrow + remark) { Run = run }, size.Value, size.Bound is Bound.AtLeast)
         : new(new KeyCell("never"), double.MaxValue, IsLowerBound: false);
 
+    /// <summary>Two sizes of the same transactions, over different periods, would read as two losses.</summary>
+    private IEnumerable<OutcomeRow> WithoutRetoldSize(Diagnostic outcome) => OfOutcome(outcome).Select(row =>
+        row.IsPart || outcome.Rule.Rank is not OutcomeRank.Losses || !outcome.Occurrences.All(outcome.Rule.IsRetold)
+            ? row
+            : row with { Label = $"{outcome.Rule.Label} [{outcome.Code}]" });
+
     private IEnumerable<OutcomeRow> OfOutcome(Diagnostic outcome)
     {
         if (outcome.Rule.Size is { Row: null }) return [OfStalls(outcome)];
@@ -76,11 +85,12 @@ internal sealed class OutcomeRows(Outcomes outcomes)
     /// <summary>The label names the stage if all sets share it, and otherwise each cell does.</summary>
     private OutcomeRow OfStalls(Diagnostic outcome)
     {
-        string label = outcome.Rule.Label!;
-        if (outcomes.All.Any(one => one.Rule.Rank is OutcomeRank.Halt)) label += " apart from halts";
+        bool hasHalt = outcomes.All.Any(one => one.Rule.Rank is OutcomeRank.Halt);
+        (string label, string aside) =
+            (outcome.Rule.Label!, hasHalt && outcome.Rule == OtherOutcomes.Stall ? ", apart from halts" : "");
         return outcome.Occurrences.Select(outcome.Rule.KindOf).Distinct().ToArray() is [var stage]
-            ? OfSizes($"{label}, of {stage}", outcome, _ => "")
-            : OfSizes(label, outcome, one => $" ({outcome.Rule.KindOf(one)})");
+            ? OfSizes($"{label} of {stage}{aside}", outcome, _ => "")
+            : OfSizes(label + aside, outcome, one => $" ({outcome.Rule.KindOf(one)})");
     }
 
     private OutcomeRow OfSizes(string label, Diagnostic outcome, Func<Occurrence, string> remark) => new(label,

@@ -1,3 +1,5 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
@@ -67,8 +69,20 @@ internal sealed class Outcomes
             .Where(one => rules.Contains(one.Rule) || one.Rule.Rank <= OutcomeRank.Halt)
             .SelectMany(outcome => outcome.Occurrences, (_, one) => Result.AsSampled(one.Scope))];
         return [.. Result.Samples.Where(sample =>
-            !affected.Contains(sample.Scope) && rules.All(rule => sample.Runs.All(rule.CanShow)))];
+            !affected.Contains(sample.Scope) && rules.All(rule => sample.Runs.All(run => Denies(run, rule))))];
     }
+
+    /// <summary>The outcomes that some run came close to, and that none had.</summary>
+    public IEnumerable<FindingRule> Escalations() =>
+        from rule in FindingCatalogue.All
+        where rule.IsAtStake is { } isAtStake && Result.Samples.Any(sample => sample.Runs.Any(isAtStake))
+        where All.All(one => one.Rule != rule) && Result.Samples.All(sample => sample.Runs.All(rule.CanShow))
+        select rule;
+
+    /// <summary>A run's story may tell a symptom that its set does not count, because other runs make up for it.
+    /// </summary>
+    private static bool Denies(Measurement run, FindingRule rule) =>
+        rule.CanShow(run) && !Symptoms.InSet(run with { SetTrend = null }).Any(one => one.Kind == rule.Symptom);
 
     private static bool IsExplained(FindingRule rule, Occurrence one) =>
         one.IsConsequence || one.IsExplained || one.FollowsDivergence || rule.IsRetold(one);

@@ -25,10 +25,16 @@ internal sealed record WaitQuantile(MetricDefinition Latency, IReadOnlyList<Wait
         string? kind = Array.Find(Kinds, one =>
             result.Samples.Any(sample => sample.Runs.Any(run => run[$"{one}-p50"] is not null)));
         if (kind is null || result.TimeCompression is not null) return [];
-        return [Measured($"{kind}-p50"), Measured($"{kind}-p99")];
+        return [Measured(result, $"{kind}-p50"), Measured(result, $"{kind}-p99")];
+    }
 
-        WaitQuantile Measured(string latency) => new(MetricCatalogue.Named(latency),
-            [.. result.Samples.Select(sample => InSample(sample, latency)).OfType<Wait>()]);
+    /// <summary>The p99 of finality, if a disturbance has no outcome but the wait. It shows the part of consensus,
+    /// which the wait for a seal hides.</summary>
+    public static WaitQuantile[] OfFinality(Outcomes outcomes)
+    {
+        if (outcomes.Told is not [] || !outcomes.Result.IsDisturbed) return [];
+        WaitQuantile finality = Measured(outcomes.Result, $"{Kinds[^1]}-p99");
+        return Find(outcomes.Result) is [_, var tail] && tail.Latency != finality.Latency ? [finality] : [];
     }
 
     /// <summary>Those that no halt or fork explains.</summary>
@@ -75,6 +81,9 @@ internal sealed record WaitQuantile(MetricDefinition Latency, IReadOnlyList<Wait
         string verb = waits.All(wait => wait.Worst.Exceeds(wait.Before!)) ? "rose" : "went";
         return new Verb($"{verb} from {before} to ", "to ", value);
     }
+
+    private static WaitQuantile Measured(ScenarioResult result, string latency) => new(MetricCatalogue.Named(latency),
+        [.. result.Samples.Select(sample => InSample(sample, latency)).OfType<Wait>()]);
 
     private static Wait? InSample(ScopedRuns sample, string latency)
     {

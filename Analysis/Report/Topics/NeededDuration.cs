@@ -33,6 +33,9 @@ internal static class NeededDuration
         || ShortRuns.Of(result).Concat(Unfinished(result)).Any()
         || new UnjudgedLevels(result).NeededSeconds() is not null;
 
+    public static bool CutsPlanShort(ScenarioResult result) =>
+        WindowEnd(result) is not null || ShortRuns.Of(result).Any(one => one.HasUnfinishedRollout);
+
     /// <summary>The end of the divergence window, if runs ended before it.</summary>
     private static double? WindowEnd(ScenarioResult result)
     {

@@ -143,7 +143,7 @@ public sealed class FirstSentenceTests
         ResultProblem miss = new(ProblemKind.ExpectationMissed, 3, 10)
         { Set = "b", Metric = EndError, Min = -1, Max = 1, Value = 4 };
         Assert.That(ResultText.Of(result with { Problems = [miss] }).Answer,
-            Does.StartWith("Not as expected: with b, 3 of 10 runs").And.Contain("epoch end error"));
+            Does.StartWith("Not as expected: |epoch-end-error| ≤ 1 s was missed with b."));
     }
 
     [Test]

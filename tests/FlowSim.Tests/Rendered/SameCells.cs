@@ -119,7 +119,7 @@ internal static class SameCells
         {
             "Results" when page.Results is { Blocks: [_, ..] } => [BlockText.OfTerminal(part)],
             "Results" when page.Results is { Rows: [_, ..] } table => new TerminalTable(part, table).Read("Results"),
-            "Problems" or "Other" when page.Problems is { Rows: [_, ..] } table =>
+            "What" or "Other" when page.Problems is { Rows: [_, ..] } table =>
                 new TerminalTable(part, table).Read("Problems"),
             "Next" => [WithoutPaths(part)],
             _ => [part],
