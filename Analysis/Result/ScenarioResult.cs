@@ -299,9 +299,6 @@ public sealed record ScenarioResult
 
     internal LowestCell? Lowest { get; init; }
 
-    /// <summary>The sets as the scenario lists them; null unless another one has become the baseline.</summary>
-    internal IReadOnlyList<string>? WrittenOrder { get; init; }
-
     internal ParameterSweep? Sweep { get; init; }
 
     /// <summary>What explains the finality latency, if the speed of the network varies.</summary>

@@ -149,7 +149,6 @@ public static class SetEvaluation
         return result with
         {
             Sets = sets,
-            WrittenOrder = result.Sets,
             Estimates = [.. result.Estimates.Select(one => one with { VersusBaseline = Change(one) })],
             Decision = decision,
             Contrasts = [.. ContrastsOf(judged.WithDefaultMetric(), [decision.Ranking[0].Set], sets)],

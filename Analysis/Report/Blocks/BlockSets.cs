@@ -16,8 +16,10 @@ internal sealed class BlockSets(ScenarioResult result)
 
     public string? SweptKey => ShowsValues ? result.Sweep?.Key : null;
 
-    /// <summary>In a curve, the sets that are compared with each other are neighbours.</summary>
-    public string[] All => field ??= result.Curve is null ? [.. result.WrittenOrder ?? result.Sets]
+    /// <summary>In a curve, the sets that are compared with each other are neighbours. Others keep the order of their
+    /// estimates, also if a later one is the baseline.</summary>
+    public string[] All => field ??= result.Curve is null
+        ? [.. result.Estimates.Select(one => one.Set).Intersect(result.Sets).Union(result.Sets)]
         : [.. result.Sets.GroupBy(set => SweepCurve.PlaceOf(result.LevelsOf(set))).SelectMany(same => same)];
 
     /// <summary>What the levels in the labels stand for, such as <c> by offline share</c>; empty for nothing.</summary>

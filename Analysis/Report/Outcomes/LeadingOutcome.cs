@@ -42,7 +42,7 @@ internal sealed record LeadingOutcome(
             LevelOutcome?[][] curves = [.. Curves(result)
                 .Select(scopes => scopes.Select(levels.GetValueOrDefault).ToArray())
                 .Where(curve => curve.Any(level => level?.Count.Share >= leastShare))];
-            bool isSized = curves.Any(curve => SizesDiffer([.. curve.OfType<LevelOutcome>()]));
+            bool isSized = curves.Any(curve => SizesDiffer(same[0].Rule, [.. curve.OfType<LevelOutcome>()]));
             if (isSized || curves.Any(PresenceDiffers)) return new(same, levels) { DiffersInSize = isSized };
         }
 
@@ -75,8 +75,9 @@ internal sealed record LeadingOutcome(
     private static bool PresenceDiffers(LevelOutcome?[] curve) => curve.Contains(null)
         || curve.Max(level => level!.Count.Share) - curve.Min(level => level!.Count.Share) >= 0.5;
 
-    private static bool SizesDiffer(LevelOutcome[] some) =>
-        some.Max(level => level.Size?.Value) > Outcomes.SizeFactor * some.Min(level => level.Size?.Value);
+    /// <summary>The worst run's losses are often few, and vary much by chance.</summary>
+    private static bool SizesDiffer(FindingRule rule, LevelOutcome[] some) => some.Max(level => level.Size?.Value)
+        > (rule.Rank is OutcomeRank.Losses ? 2 : Outcomes.SizeFactor) * some.Min(level => level.Size?.Value);
 }
 
 /// <summary>An outcome in the runs of one level.</summary>

@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.Strings;
@@ -153,6 +152,8 @@ internal sealed class OutcomeAnswer
 
         FindingRule[] others = [.. harms.Where(harm => !IsCountedByRole(harm)).Select(harm => harm.Rule)];
         if (others is []) yield break;
+        // "None of this" also covers the harm that a sweep opened with.
+        if (Leading?.Kinds[0].Rule is { Rank: < OutcomeRank.Stall } opening) others = [opening, .. others];
         string absence = others is [var only] ? only.Absence ?? "that did not happen" : "none of this happened";
         yield return (OfChain, Spared(absence, others));
     }

@@ -28,12 +28,13 @@ internal sealed class CurveText(ScenarioResult result)
 
     private bool FollowsOutcomes => OutcomeAnswer.Applies(result);
 
-    /// <summary>The curves of a study's diverged runs, and of its diverged execution nodes if there are any.</summary>
+    /// <summary>The curves of a study's diverged runs, and of its other measures of divergence that are not 0.
+    /// </summary>
     public IEnumerable<Prose> OfDivergence()
     {
-        string nodes = WindowMetrics.Diverged.Name;
-        bool hasNodes = result.Estimates.Any(one => one.Metric == nodes && one.Estimate?.Value > 0);
-        return new[] { Tally.DivergedRuns.Metric, nodes }.Take(hasNodes ? 2 : 1).SelectMany((metric, i) =>
+        IEnumerable<string> sizes = result.Decides.Where(metric => ReadoutLeads.IsOfDivergence(metric)
+            && result.Estimates.Any(one => one.Metric == metric && one.Estimate?.Value > 0));
+        return sizes.Prepend(Tally.DivergedRuns.Metric).Distinct().SelectMany((metric, i) =>
             new CurveMetric(result, lines, metric, isFirst: i == 0) { NamesAxis = i == 0 && NamesAxis }.Sentences());
     }
 

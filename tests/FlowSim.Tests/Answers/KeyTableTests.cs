@@ -72,7 +72,7 @@ public sealed class KeyTableTests
                 sweep: { staged: [0s, 2m] }
             """);
         Assert.That(string.Join(' ', Shown(tiny).Answer),
-            Does.Match(@"under condition 'big' are 0 at 0s and (at least )?[1-9]\.\d at 2m"));
+            Does.StartWith("Sealing halted in 2 of 2 runs at staged for 2m under condition 'big'"));
     }
 
     [Test, Long]

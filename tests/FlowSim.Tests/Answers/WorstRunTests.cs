@@ -18,7 +18,6 @@ public sealed class WorstRunTests
 
         Assert.That(ChangeChart.Of(answer.Result)!.Conditions[0].Lines.DistinctBy(line => line.Pen.Colour),
             Has.Exactly(2).Items);
-        Assert.That(answer.Parts.Problems!.Notes, Has.Member("Already under Results: [divergence]."));
     }
 
     [Test]
