@@ -119,12 +119,8 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
     private static SimDuration? OldestBackup(RunSpec plan)
     {
         if (plan.Upgrade!.Operators.Restores is not { } restores) return null;
-        foreach (int node in restores.Nodes.Members)
-        {
-            if (plan.Nodes[node].Role == Role.Execution) return restores.OldestBackup;
-        }
-
-        return null;
+        bool restoresExecutors = restores.Nodes.Members.ToArray().Any(node => plan.Nodes[node].Role == Role.Execution);
+        return restoresExecutors ? restores.OldestBackup : null;
     }
 
     /// <summary>Whether nodes have their first exposed start outside the window.</summary>

@@ -36,16 +36,9 @@ public sealed record GridStudy(
     public static string LabelOf(double sensitivity) =>
         double.IsNaN(sensitivity) ? "as-written" : FormattableString.Invariant($"{sensitivity:0.#########}");
 
-    public GridCell Cell(string strategy, GridCase one, double sensitivity)
-    {
-        foreach (GridCell cell in Cells)
-        {
-            if (cell.Strategy == strategy && cell.Case == one
-                && cell.Sensitivity.Equals(sensitivity)) return cell;
-        }
-
-        throw new ArgumentOutOfRangeException(nameof(strategy));
-    }
+    public GridCell Cell(string strategy, GridCase one, double sensitivity) =>
+        Cells.FirstOrDefault(cell => cell.Strategy == strategy && cell.Case == one
+            && cell.Sensitivity.Equals(sensitivity)) ?? throw new ArgumentOutOfRangeException(nameof(strategy));
 }
 
 /// <summary>A limit that the runs of one grid row must meet.</summary>
@@ -156,21 +149,12 @@ public sealed record GridCell(
     public static GridCell Of(string strategy, GridCase one, double sensitivity, Role? role,
         IReadOnlyList<Measurement> runs, IReadOnlyList<Measurement>? baseline, Estimate? afterAnHour)
     {
-        List<(int, int)> exposed = [];
-        List<(int, int)> manifest = [];
-        List<(int, int)> undetected = [];
-        int all = 0;
-        foreach (Measurement run in runs)
-        {
-            var counts = StartCounts.Of(run.Starts, start => Counts(start, one, role));
-            exposed.Add((counts.Exposed, counts.Starts));
-            manifest.Add((counts.Manifest, counts.Starts));
-            undetected.Add((counts.Undetected, counts.Manifest));
-            all += counts.Starts;
-        }
-
-        return new GridCell(strategy, one, sensitivity, runs.Count, all, ClusteredProportion.Of(exposed),
-            ClusteredProportion.Of(manifest), afterAnHour, ClusteredProportion.Of(undetected),
+        StartCounts[] counts = [.. runs.Select(run => StartCounts.Of(run.Starts, start => Counts(start, one, role)))];
+        Estimate? exposed = ClusteredProportion.Of([.. counts.Select(run => (run.Exposed, run.Starts))]);
+        Estimate? manifest = ClusteredProportion.Of([.. counts.Select(run => (run.Manifest, run.Starts))]);
+        Estimate? undetected = ClusteredProportion.Of([.. counts.Select(run => (run.Undetected, run.Manifest))]);
+        return new GridCell(strategy, one, sensitivity, runs.Count, counts.Sum(run => run.Starts),
+            exposed, manifest, afterAnHour, undetected,
             Median.Of([.. runs.Select(run => FoundAfter(run, one, role)).OfType<Bounded>()], "s"),
             [.. Losses.Select(metric => LossOf(metric, runs, baseline)).OfType<GridLoss>()])
         {

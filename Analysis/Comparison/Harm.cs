@@ -4,34 +4,31 @@ using FlowSim.Analysis.Metrics;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>A symptom that decisions weigh, and that result.json lists under <c>harms</c>.</summary>
-/// <param name="Noun">Its name in table cells and lists.</param>
 /// <param name="Metrics">The metrics with which <c>expect</c> can forbid it. An unrepaired halt needs none.</param>
 /// <param name="IsIn">Whether a run has it, at any time.</param>
-internal sealed record Harm(SymptomKind Kind, string Noun, MetricDefinition[] Metrics, Func<Measurement, bool> IsIn)
+internal sealed record Harm(SymptomKind Kind, MetricDefinition[] Metrics, Func<Measurement, bool> IsIn)
 {
     /// <summary>A stall of finalization or sealing that needs a repair, or lasts to the end of the run.</summary>
     /// <remarks>The metric <c>halted</c> also counts a planned pause that outlasts the observation window.</remarks>
-    public static readonly Harm Halt = new(SymptomKind.Halt, "halts",
+    public static readonly Harm Halt = new(SymptomKind.Halt,
         [RecoveryMetrics.Outages, ScriptedRecoveries.Count], RunStalls.HasHalt);
 
-    public static readonly Harm IncorrectSeal = new(SymptomKind.IncorrectSeal, "incorrect seals",
+    public static readonly Harm IncorrectSeal = new(SymptomKind.IncorrectSeal,
         [WindowMetrics.IncorrectSeal, IncorrectSeals.Count], run => RecordedHealth.Of(run).HasIncorrectSeal);
 
     public static readonly Harm CalledOff = new(SymptomKind.CalledOff,
-        "called-off upgrades", [RecoveryMetrics.CalledOff], run => Has(run, RecoveryMetrics.CalledOff));
+        [RecoveryMetrics.CalledOff], run => Has(run, RecoveryMetrics.CalledOff));
 
     public static readonly Harm CollectionOutage = new(SymptomKind.CollectionStall,
-        "collection outages", [CollectionWatch.Longest], run => RunStalls.CollectionOutages(run).Any());
+        [CollectionWatch.Longest], run => RunStalls.CollectionOutages(run).Any());
 
-    public static readonly Harm OffSchedule = new(SymptomKind.OffSchedule, "off schedule",
+    public static readonly Harm OffSchedule = new(SymptomKind.OffSchedule,
         [ScheduleDrift.OffSchedule], run => RecordedHealth.Of(run).Drift is not null);
 
     /// <summary>Every harm, the gravest first.</summary>
     public static readonly IReadOnlyList<Harm> All = [IncorrectSeal, Halt, CollectionOutage, CalledOff, OffSchedule];
 
     public string Code => Kind.Row().Code;
-
-    public string Verb => Kind.Row().Verb;
 
     /// <summary>The harms that some runs have, the gravest first.</summary>
     public static IEnumerable<Harm> Of(params IEnumerable<Measurement> runs) => All.Where(harm => harm.In(runs).Any());
@@ -43,8 +40,6 @@ internal sealed record Harm(SymptomKind Kind, string Noun, MetricDefinition[] Me
     public IEnumerable<Measurement> In(IEnumerable<Measurement> runs) => this != OffSchedule ? runs.Where(IsIn)
         : runs.GroupBy(run => run.Key with { Seed = 0 }).Where(set => ScheduleDrift.Of([.. set]) is not null)
             .SelectMany(set => set.Where(IsIn));
-
-    public double ShareOf(IReadOnlyList<Measurement> runs) => In(runs).Count() / (double)runs.Count;
 
     private static bool Has(Measurement run, MetricDefinition metric) => run[metric.Name] > 0;
 }

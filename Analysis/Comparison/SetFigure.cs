@@ -141,13 +141,7 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
     private static List<RunQuantile> MagnitudesOf(IReadOnlyList<Bounded> runs)
     {
         Bounded[] magnitudes = [.. runs.Select(run => run.Magnitude)];
-        var quantiles = new List<RunQuantile>();
-        foreach (double q in (double[])[0.5, 0.95])
-        {
-            if (RunQuantile.Of(magnitudes, q) is { } quantile) quantiles.Add(quantile);
-        }
-
-        return quantiles;
+        return [.. ((double[])[0.5, 0.95]).Select(q => RunQuantile.Of(magnitudes, q)).OfType<RunQuantile>()];
     }
 }
 

@@ -169,15 +169,7 @@ internal sealed class StructuralZeros
         };
     }
 
-    private bool Has(NodeSet nodes)
-    {
-        foreach (int node in nodes.Members)
-        {
-            if (IsInQuestion(node)) return true;
-        }
-
-        return false;
-    }
+    private bool Has(NodeSet nodes) => nodes.Members.ToArray().Any(IsInQuestion);
 
     private bool IsInQuestion(int node) => OnlyNode is { } only ? node == only : run.Nodes[node].Role == role;
 }

@@ -141,15 +141,8 @@ public sealed class FirstCsvFiles(IReadOnlyList<string> nodes, IReadOnlyList<str
 
     private static string[] Counted(Estimate? estimate) => [.. Interval(estimate), Whole(estimate?.N ?? 0)];
 
-    private static string Index(IReadOnlyList<string> names, string name)
-    {
-        for (int i = 0; i < names.Count; i++)
-        {
-            if (names[i] == name) return Whole(i);
-        }
-
-        return "";
-    }
+    private static string Index(IReadOnlyList<string> names, string name) =>
+        names.ToList().IndexOf(name) is >= 0 and var index ? Whole(index) : "";
 
     private static string Number(double? value) =>
         value is { } known && double.IsFinite(known) ? known.ToString("R", CultureInfo.InvariantCulture) : "";

@@ -179,14 +179,14 @@ public static class DivergenceMetrics
     {
         IReadOnlyList<ProcessStart> starts = run.Starts;
         sheet.Put(DivergedNodes, run.Log.DivergedNodes);
-        sheet.Put(Restarts, Count(starts, start => !start.IsNew));
-        sheet.Put(RejoinStarts, Count(starts, start => start.IsRejoin));
+        sheet.Put(Restarts, starts.Count(start => !start.IsNew));
+        sheet.Put(RejoinStarts, starts.Count(start => start.IsRejoin));
         sheet.Put(Processed, of.Processed);
         sheet.Put(Upgrades, of.Upgrades);
         sheet.Put(NodeHours, of.NodeHours);
-        sheet.Put(Exposed, Count(starts, start => start.IsExposed));
-        sheet.Put(Manifest, Count(starts, start => start.IsManifest));
-        sheet.Put(Undetected, Count(starts, start => start.IsUndetected));
+        sheet.Put(Exposed, starts.Count(start => start.IsExposed));
+        sheet.Put(Manifest, starts.Count(start => start.IsManifest));
+        sheet.Put(Undetected, starts.Count(start => start.IsUndetected));
         sheet.Put(NotBack, run.ExecutorsNotBack);
         Availability network = run.Availability;
         // Stages that are not simulated stall only when finalization does.
@@ -216,13 +216,6 @@ public static class DivergenceMetrics
 
     /// <summary>The downtime of a run's last stage: sealing, or finalization if only consensus was simulated.</summary>
     internal static Bounded? DowntimeOf(Measurement run) => run.Find(SealingLost.Name);
-
-    internal static int Count(IReadOnlyList<ProcessStart> starts, Predicate<ProcessStart> counts)
-    {
-        int count = 0;
-        foreach (ProcessStart start in starts) count += counts(start) ? 1 : 0;
-        return count;
-    }
 }
 
 /// <summary>The metrics of one category of process starts, such as <c>upgraded-early</c>.</summary>

@@ -75,12 +75,8 @@ public sealed class DivergenceObserver : IMeter
     /// <summary>How often a failure mode occurred.</summary>
     public long CountOf(OutcomeKind kind)
     {
-        for (int i = 0; i < outcomes.Length; i++)
-        {
-            if (ReferenceEquals(kinds[i], kind)) return outcomes[i].Count;
-        }
-
-        throw new KeyNotFoundException(kind.Name);
+        int index = kinds.ToList().FindIndex(one => ReferenceEquals(one, kind));
+        return index >= 0 ? outcomes[index].Count : throw new KeyNotFoundException(kind.Name);
     }
 
     /// <summary>Online nodes whose image predates a rule change that activated at least a minute ago.</summary>

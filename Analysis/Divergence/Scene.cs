@@ -106,10 +106,8 @@ public sealed class Scene
         }
 
         if (last is null) return 0;
-        int count = 0;
-        for (int node = 0; node < isUp.Length; node++)
-            count += isUp[node] && !specification.IsNewFor(last, images[node]) ? 1 : 0;
-        return count;
+        return Enumerable.Range(0, isUp.Length)
+            .Count(node => isUp[node] && !specification.IsNewFor(last, images[node]));
     }
 
     internal void Up(int node) => isUp[node] = true;

@@ -225,9 +225,7 @@ public sealed class ConsistentButWrong : IOutcome
     public void Settled(Scene scene, BlockFacts block)
     {
         if (block.Results is not [{ HasWrongChunk: true } facts] || block.Sealed != facts.Result.Id) return;
-        int faults = 0;
-        foreach (int found in facts.Faults) faults += found;
-        Count += faults == 0 ? 1 : 0;
+        Count += facts.Faults.Sum() == 0 ? 1 : 0;
     }
 }
 

@@ -11,8 +11,6 @@ internal sealed record LatencyAroundChange(
 {
     /// <summary>When the parameters of a consensus node last changed; null if never.</summary>
     public double? ParametersChangedAt { get; init; }
-
-    public PhaseValues? Of(ChangeMeasure measure) => Measures.FirstOrDefault(one => one.Measure == measure);
 }
 
 /// <summary>What is measured around a change, in the order of reports. Records store the numbers.</summary>

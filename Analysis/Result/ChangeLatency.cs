@@ -28,8 +28,6 @@ internal sealed record ChangeLatency(
 
     public static bool IsMeasured(Measurement run) => run is { Change.Measures.Count: > 0, ForkedSince: null };
 
-    public PhaseEstimates? Of(ChangeMeasure measure) => Measures.FirstOrDefault(one => one.Measure == measure);
-
     private static ChangeLatency Of(ScenarioResult result, ScopedRuns sample)
     {
         ChangePhases[] each = [.. sample.Runs.Where(IsMeasured).Select(run => run.Change!.Phases)];

@@ -15,9 +15,6 @@ namespace FlowSim.Analysis.Result;
 public sealed record CommitteeResult(
     string Set, int ConsensusNodes, string Settings, SetPlace? Exclusion, bool? MeetsLimits)
 {
-    /// <summary>The scenario's limits as text.</summary>
-    internal IReadOnlyList<string> Limits { get; init; } = [];
-
     /// <inheritdoc cref="CommitteeSize.Nodes"/>
     [JsonInclude]
     internal NetworkSize Nodes { get => field with { Consensus = ConsensusNodes }; init; }
@@ -35,14 +32,13 @@ public sealed record CommitteeResult(
     {
         if (judged.Committees is not [_, ..] committees) return null;
         DecisionRule rule = new(judged.Worlds, judged.Shortlist, competes: _ => false);
-        string[] limits = [.. judged.Shortlist?.Limits.Select(limit => limit.Text) ?? []];
         return
         [
             .. from one in committees
                let exclusion = rule.Exclusion(one.Set)
                select new CommitteeResult(one.Set, one.ConsensusNodes, one.Settings, exclusion,
                    judged.Shortlist is null ? null : exclusion is null)
-               { Limits = limits, Nodes = one.Nodes, Varied = one.Varied },
+               { Nodes = one.Nodes, Varied = one.Varied },
         ];
     }
 }

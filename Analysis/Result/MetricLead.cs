@@ -8,19 +8,12 @@ namespace FlowSim.Analysis.Result;
 internal sealed record MetricLead(
     string Metric, string Condition, string Set, IReadOnlyList<Contrast> Rivals, IReadOnlyList<Contrast> RuledOut)
 {
-    /// <summary>Whether the metric compares it with every eligible set.</summary>
-    public bool IsComplete { get; private init; }
-
     public IEnumerable<Contrast> All => Rivals.Concat(RuledOut);
 
     public IEnumerable<Contrast> Wins => All.Where(IsWin);
 
     /// <summary>The comparisons with the eligible sets that it does not beat.</summary>
     public IEnumerable<Contrast> Ties => Rivals.Where(one => !IsWin(one));
-
-    /// <summary>Whether it is significantly better than every other eligible set.</summary>
-    public bool IsBest => IsComplete && Wins.Any()
-        && (Rivals is [] ? RuledOut : Rivals).All(one => one.Verdict is Claim.Better);
 
     /// <summary>Chooses the first unbeaten set that beats the baseline, or else any set. So a noisy estimate hides no
     /// verdict. Null if no two sets are compared.</summary>
@@ -37,8 +30,7 @@ internal sealed record MetricLead(
         if (leader is null) return null;
         Contrast[] rivals = [.. Versus(leader, eligible)], others = [.. Versus(leader, ruledOut)];
         Contrast first = rivals.Concat(others).First();
-        return new(first.Metric, first.Condition, leader, rivals, others)
-        { IsComplete = rivals.Length == eligible.Length - 1 };
+        return new(first.Metric, first.Condition, leader, rivals, others);
 
         bool IsUnbeaten(string set) => !Versus(set, eligible).Any(one => IsWin(one.Reversed));
 

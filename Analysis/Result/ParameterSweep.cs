@@ -11,10 +11,7 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
     /// breaks a limit, or none meets them.</summary>
     public IReadOnlyList<string> Range { get; private init; } = [];
 
-    /// <summary>On each side of the range that has one, the nearest set that is ruled out.</summary>
-    public IReadOnlyList<string> Beyond { get; private init; } = [];
-
-    /// <summary>The ends of the range on those sides.</summary>
+    /// <summary>The ends of the range beyond which a set is ruled out.</summary>
     public IReadOnlyList<string> Thresholds { get; private init; } = [];
 
     /// <summary>What the thresholds cost.</summary>
@@ -74,7 +71,6 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
         return this with
         {
             Range = isFalling ? [.. Enumerable.Reverse(rising)] : rising,
-            Beyond = [.. sides.Select(side => side.Beyond).OfType<string>()],
             Thresholds = [.. sides.Where(side => side.Beyond is not null).Select(side => side.End).Distinct()],
         };
 

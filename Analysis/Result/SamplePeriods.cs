@@ -41,10 +41,6 @@ internal sealed record SamplePeriods(string Set, string Condition)
         run.Disturbances.Select(one => new Outage(one.From, SimTime.Min(one.Until, run.End)))), run.End).Value)], "s")
         ?.Value;
 
-    /// <summary>Whether a run is disturbed, left alone, and disturbed again.</summary>
-    internal bool HasSeveral =>
-        Disturbed.Any(run => Outage.Union(run.Disturbances.Select(one => new Outage(one.From, one.Until))).Count > 1);
-
     /// <summary>Whether at least half of the runs have no period after the recovery.</summary>
     internal bool LacksAfter => 2 * (TooShortRuns + HaltedRuns) >= Runs;
 

@@ -47,19 +47,19 @@ public readonly record struct Bounded(double Value, Bound Bound = Bound.None)
     public Bounded Less(Bounded other) => new(Value - other.Value, Of(Low - other.High, High - other.Low));
 
     /// <summary>The signed difference of the rounded values, so that the three printed numbers add up.</summary>
-    internal string LessText(Bounded other, int decimals, string unit = "")
+    internal string LessText(Bounded other, int decimals)
     {
         double gap = Printed(Printed(Value, decimals) - Printed(other.Value, decimals), decimals);
         Bound bound = Less(other).Bound;
         return bound is Bound.InPart ? "unknown"
-            : Sign(bound) + (gap > 0 ? "+" : gap < 0 ? "-" : "") + Text(Math.Abs(gap), decimals) + unit;
+            : Sign(bound) + (gap > 0 ? "+" : gap < 0 ? "-" : "") + Text(Math.Abs(gap), decimals);
     }
 
     /// <summary>A number rounded as it is printed.</summary>
     internal static double Printed(double value, int decimals) =>
         double.Parse(Text(value, decimals), CultureInfo.InvariantCulture);
 
-    private static string Text(double value, int decimals) =>
+    internal static string Text(double value, int decimals) =>
         value.ToString("F" + decimals.ToString(CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
 
     /// <summary>The censoring implied by a range's infinite ends.</summary>

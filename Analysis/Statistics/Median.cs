@@ -106,15 +106,12 @@ public sealed record RunQuantile(double Q, double Value, double Low, double High
     {
         string bounds = (double.IsFinite(Low), double.IsFinite(High)) switch
         {
-            (true, true) => $"{Text(Low, decimals)} to {Text(High, decimals)}",
-            (true, false) => $"{Text(Low, decimals)} or more",
-            (false, true) => $"{Text(High, decimals)} or less",
+            (true, true) => $"{Bounded.Text(Low, decimals)} to {Bounded.Text(High, decimals)}",
+            (true, false) => $"{Bounded.Text(Low, decimals)} or more",
+            (false, true) => $"{Bounded.Text(High, decimals)} or less",
             _ => "no bounds",
         };
         string percent = (100 * Q).ToString("0.##", CultureInfo.InvariantCulture);
-        return $"p{percent} {Bounded.Sign(Bound)}{Text(Value, decimals)} ({bounds})";
+        return $"p{percent} {Bounded.Sign(Bound)}{Bounded.Text(Value, decimals)} ({bounds})";
     }
-
-    private static string Text(double value, int decimals) =>
-        value.ToString("F" + decimals.ToString(CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
 }

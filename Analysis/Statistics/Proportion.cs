@@ -104,9 +104,7 @@ public static class ClusteredProportion
         if (successes == 0) return Proportion.Of(0, n);
         if (successes == trials) return Proportion.Of(n, n);
         if (trials == n) return Proportion.Of(successes, trials);
-        List<(double, int)> sums = [];
-        foreach ((int s, int t) in runs) sums.Add((s, t));
-        Estimate share = OfChances(sums)!;
+        Estimate share = OfChances([.. runs.Select(run => ((double)run.Successes, run.Trials))])!;
         if (n == 1) return share;
         Estimate apart = Proportion.Of(successes, trials);
         return share with

@@ -39,16 +39,9 @@ internal static class NodeText
     }
 
     /// <summary>A pause of the node's process that overlaps a period; null if none.</summary>
-    public static Window? PauseOf(this NodeDirectory directory, int node, SimTime from, SimTime until)
-    {
-        foreach (NodeFault fault in directory.Spec.NodeFaults)
-        {
-            if (fault.Effect.IsFrozen && fault.Nodes.Contains(node) && fault.During.From < until
-                && from < fault.During.Until) return fault.During;
-        }
-
-        return null;
-    }
+    public static Window? PauseOf(this NodeDirectory directory, int node, SimTime from, SimTime until) =>
+        directory.Spec.NodeFaults.FirstOrDefault(fault => fault.Effect.IsFrozen && fault.Nodes.Contains(node)
+            && fault.During.From < until && from < fault.During.Until)?.During;
 
     private static string RegionOf(RunSpec spec, int node) => spec.Network.Regions[spec.Nodes[node].Region];
 }

@@ -131,17 +131,12 @@ public sealed class ViewFacts
     }
 
     /// <summary>The members that performed an action, in time order.</summary>
-    public IReadOnlyList<(int Node, SimTime At)> InOrder(Func<NodeFacts, SimTime?> step)
-    {
-        var steps = new List<(int Node, SimTime At)>();
-        foreach (int node in Members)
-        {
-            if (step(nodes[node]) is { } at) steps.Add((node, at));
-        }
-
-        steps.Sort((a, b) => a.At != b.At ? a.At.CompareTo(b.At) : a.Node.CompareTo(b.Node));
-        return steps;
-    }
+    public IReadOnlyList<(int Node, SimTime At)> InOrder(Func<NodeFacts, SimTime?> step) =>
+        [.. from node in Members
+            let at = step(nodes[node])
+            where at is not null
+            orderby at.Value, node
+            select (node, at.Value)];
 
     /// <summary>A node's weight in the view's committee, zero outside.</summary>
     public ulong WeightOf(int node) => IsMember(node) ? Committee.WeightOf(Committee.IndexOf(new NodeId(node))) : 0;

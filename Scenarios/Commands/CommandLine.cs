@@ -165,22 +165,16 @@ public sealed class CommandLine
         if (parsed.UnmatchedTokens is not [string word, ..])
             return InputFile.OneLine(parsed.Errors[0].Message);
         Command verb = parsed.CommandResult.Command;
-        List<string> words = [];
         if (verb == root)
         {
-            foreach (Command command in root.Subcommands)
-            {
-                if (!command.Hidden) words.Add(command.Name);
-            }
-
-            words.AddRange(["--version", "--help"]);
-            return $"unknown command '{word}'; {Nearest.Allowed(word, words)}";
+            IEnumerable<string> commands = root.Subcommands.Where(one => !one.Hidden).Select(one => one.Name);
+            return $"unknown command '{word}'; {Nearest.Allowed(word, [.. commands, "--version", "--help"])}";
         }
 
         if (word.EndsWith(".yaml", StringComparison.Ordinal))
             return $"{verb.Name} takes one file at a time; remove '{word}'";
         if (verb.Options.Count == 0) return $"{verb.Name} does not take the argument '{word}'";
-        foreach (Option option in verb.Options) words.Add(option.Name);
+        string[] words = [.. verb.Options.Select(option => option.Name)];
         return $"{verb.Name} does not accept '{word}'; {Nearest.Allowed(word, words)}";
     }
 

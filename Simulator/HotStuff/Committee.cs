@@ -42,18 +42,6 @@ public sealed class Committee
         if (hasBeacon) BeaconSharesNeeded = Quorum.BeaconShares(members.Length);
     }
 
-    private Committee(Committee other)
-    {
-        members = other.members;
-        weights = other.weights;
-        indexOf = other.indexOf;
-        hasBeaconKey = other.hasBeaconKey;
-        TotalWeight = other.TotalWeight;
-        HeaviestWeight = other.HeaviestWeight;
-        WeightToTimeout = other.WeightToTimeout;
-        BeaconSharesNeeded = other.BeaconSharesNeeded;
-    }
-
     public int Size => members.Length;
 
     public ulong TotalWeight { get; }
@@ -104,10 +92,6 @@ public sealed class Committee
         for (int i = 0; i < seats.Length; i++) seats[i] = new Seat(members[i], nodes[members[i].Index].Weight, false);
         return new Committee(seats, nodes.Count, hasBeacon: false);
     }
-
-    /// <summary>A copy of this committee with another quorum.</summary>
-    /// <remarks>For tests only: shows that a wrong quorum is detected.</remarks>
-    internal Committee WithWeightToCertify(ulong weight) => new(this) { WeightToCertify = weight };
 
     /// <summary>A node's index in the committee, or -1.</summary>
     public int IndexOf(NodeId node) =>

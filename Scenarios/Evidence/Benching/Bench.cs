@@ -2,6 +2,7 @@ using System.Threading;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Specs;
+using static FlowSim.Scenarios.Evidence.Benching.Bench;
 
 namespace FlowSim.Scenarios.Evidence.Benching;
 
@@ -93,8 +94,7 @@ public sealed class Bench(BenchPlan plan, Action<string> tell, CancellationToken
             Setup.Offline => ("offline", "The same with 15 % of the nodes off"),
             _ => ("shipped", "No faults, flags as shipped: some of the farthest nodes give up on the longest views"),
         };
-        List<IReadOnlyList<object>> rows = [];
-        foreach (Point point in Of(kind)) rows.Add(Row(point));
+        List<IReadOnlyList<object>> rows = [.. Of(kind).Select(Row)];
         (string Checks, string? Exponent)[] growth =
             kind == Setup.Shipped ? [] : [("on", Growth(kind, true)), ("off", Growth(kind, false))];
         return new BenchTable(name, title,
@@ -123,13 +123,9 @@ public sealed class Bench(BenchPlan plan, Action<string> tell, CancellationToken
         ];
     }
 
-    private string? Growth(Setup kind, bool isWatched)
-    {
-        List<(double, double)> points = [];
-        foreach (Point point in Of(kind).Where(point => point.IsWatched == isWatched))
-            points.AddRange(readings[point].Select(run => ((double)point.Nodes, run.MicrosecondsPerDecision)));
-        return PowerLaw.Exponent(points)?.ToText(3);
-    }
+    private string? Growth(Setup kind, bool isWatched) =>
+        PowerLaw.Exponent([.. Of(kind).Where(point => point.IsWatched == isWatched).SelectMany(
+            point => readings[point], (point, run) => ((double)point.Nodes, run.MicrosecondsPerDecision))])?.ToText(3);
 
     private BenchTable Memory()
     {
@@ -161,9 +157,8 @@ public sealed class Bench(BenchPlan plan, Action<string> tell, CancellationToken
 
     private BenchTable Hold()
     {
-        List<IReadOnlyList<object>> rows = [];
-        foreach (int pending in HoldSizes)
-            rows.Add([pending, Spread.Of(holds[pending].Select(rate => rate / 1e3))]);
+        List<IReadOnlyList<object>> rows = [.. HoldSizes.Select(object[] (pending) =>
+            [pending, Spread.Of(holds[pending].Select(rate => rate / 1e3))])];
         double bare = Spread.Of(holds[1_000]).Median;
         List<string> notes = [], terminal = [];
         foreach (Point point in Of(Setup.Healthy))
@@ -204,7 +199,7 @@ public sealed class Bench(BenchPlan plan, Action<string> tell, CancellationToken
 
     private static string OnOff(Point point) => point.IsWatched ? "on" : "off";
 
-    private static Spread Over(IEnumerable<RunCost> runs, Func<RunCost, double> figure) =>
+    internal static Spread Over(IEnumerable<RunCost> runs, Func<RunCost, double> figure) =>
         Spread.Of(runs.Select(figure));
 
     private static List<TValue> ListOf<TKey, TValue>(Dictionary<TKey, List<TValue>> lists, TKey key)
@@ -290,9 +285,6 @@ public sealed class RolesBench(BenchPlan plan, CancellationToken cancel)
             """);
         return Plan.Of(ScenarioFile.Of("bench", text))[0].Spec;
     }
-
-    private static Spread Over(IEnumerable<RunCost> runs, Func<RunCost, double> figure) =>
-        Spread.Of(runs.Select(figure));
 }
 
 /// <summary>Event queue benchmark: one dequeue and one enqueue per event (the HOLD model).</summary>

@@ -174,14 +174,8 @@ public sealed record BenchTable(
     /// <summary>Writes the section as aligned text.</summary>
     public void Write(TextWriter output)
     {
-        List<IReadOnlyList<string>> lines = [[.. Columns.Select(BenchText.HeadingOf)]];
-        foreach (IReadOnlyList<object> row in Rows) lines.Add(Texts(row));
-        int[] widths = new int[Columns.Count];
-        foreach (IReadOnlyList<string> line in lines)
-        {
-            for (int i = 0; i < widths.Length; i++) widths[i] = int.Max(widths[i], line[i].Length);
-        }
-
+        List<IReadOnlyList<string>> lines = [[.. Columns.Select(BenchText.HeadingOf)], .. Rows.Select(Texts)];
+        int[] widths = [.. Columns.Select((_, column) => lines.Max(line => line[column].Length))];
         output.Write($"\n{BenchText.TitleOf(this)}\n");
         if (ProseWriter.ColumnsOf(output) is { } room && widths.Sum(width => width + 2) > room)
             PlainTable.Write(output, new SummaryTable("", lines[0], lines[1..], []), room);
@@ -193,13 +187,9 @@ public sealed record BenchTable(
         string Cell(string text, int column) => "  " + text.PadLeft(widths[column]);
     }
 
-    private static List<string> Texts(IReadOnlyList<object> row)
-    {
-        List<string> texts = [];
-        foreach (object cell in row)
-            texts.Add(cell is Spread spread ? spread.Text : string.Create(CultureInfo.InvariantCulture, $"{cell}"));
-        return texts;
-    }
+    private static List<string> Texts(IReadOnlyList<object> row) =>
+        [.. row.Select(cell =>
+            cell is Spread spread ? spread.Text : string.Create(CultureInfo.InvariantCulture, $"{cell}"))];
 }
 
 /// <summary>The machine that ran a benchmark.</summary>
@@ -234,15 +224,9 @@ public sealed record Machine(
     /// </summary>
     private static string CpuModel()
     {
-        if (File.Exists(CpuInfo))
-        {
-            foreach (string line in File.ReadLines(CpuInfo))
-            {
-                if (line.StartsWith("model name", StringComparison.Ordinal)) return line.Split(':')[^1].Trim();
-            }
-        }
-
-        return Environment.GetEnvironmentVariable("PROCESSOR_IDENTIFIER")
+        IEnumerable<string> lines = File.Exists(CpuInfo) ? File.ReadLines(CpuInfo) : [];
+        string? model = lines.FirstOrDefault(line => line.StartsWith("model name", StringComparison.Ordinal));
+        return model?.Split(':')[^1].Trim() ?? Environment.GetEnvironmentVariable("PROCESSOR_IDENTIFIER")
             ?? $"unnamed {RuntimeInformation.ProcessArchitecture} processor";
     }
 }

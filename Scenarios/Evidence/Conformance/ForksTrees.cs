@@ -26,10 +26,10 @@ internal sealed class ForksTrees(string name) : IRecordings
             comparison.Step(++number);
             events.Clear();
             comparison.Same("error", op.Text("error"), Apply(op, tree, forks, events));
-            comparison.Same("events", Joined(op.Get("events")), tree.Names(events));
+            comparison.Same("events", op.Joined("events"), tree.Names(events));
             comparison.Same("finalizedView", op.Unsigned("finalizedView"), forks.FinalizedView.Value);
             comparison.Same("finalizedBlock", op.Text("finalizedBlock"), tree.NameOf(forks.FinalizedBlock));
-            comparison.Same("knownBlocks", Joined(op.Get("knownBlocks")), tree.Known(forks));
+            comparison.Same("knownBlocks", op.Joined("knownBlocks"), tree.Known(forks));
             CompareProof(op.Get("finalityProof"), forks.Proof, tree, comparison);
         }
     }
@@ -82,13 +82,6 @@ internal sealed class ForksTrees(string name) : IRecordings
         comparison.Same("finalityProof.certifyingQcView",
             expected.Unsigned("certifyingQcView"), actual.CertifyingQc.View.Value);
     }
-
-    private static string Joined(JsonElement texts)
-    {
-        List<string> all = [];
-        foreach (JsonElement text in texts.EnumerateArray()) all.Add(text.GetString() ?? "");
-        return string.Join(' ', all);
-    }
 }
 
 /// <summary>A recorded block tree: blocks by the names the recording gives them.</summary>
@@ -112,32 +105,19 @@ internal sealed class RecordedTree
     public string NameOf(Block block) => names[(int)block.Id.Value];
 
     /// <summary>The names of the blocks that the tree under test knows, sorted.</summary>
-    public string Known(Forks forks)
-    {
-        List<string> known = [];
-        foreach (Block block in blocks)
-            if (forks.Find(block.Id) is not null) known.Add(NameOf(block));
-        known.Sort(StringComparer.Ordinal);
-        return string.Join(' ', known);
-    }
+    public string Known(Forks forks) =>
+        string.Join(' ',
+            blocks.Where(block => forks.Find(block.Id) is not null).Select(NameOf).Order(StringComparer.Ordinal));
 
     /// <summary>Events in the recording's notation.</summary>
-    public string Names(List<ForksEvent> events)
-    {
-        List<string> texts = [];
-        foreach (ForksEvent happened in events)
+    public string Names(List<ForksEvent> events) =>
+        string.Join(' ', events.Select(happened => happened.Change switch
         {
-            texts.Add(happened.Change switch
-            {
-                ForksChange.Incorporated => $"incorporated:{NameOf(happened.Block)}",
-                ForksChange.Finalized => $"makeFinal:{NameOf(happened.Block)} finalized:{NameOf(happened.Block)}",
-                ForksChange.DoubleProposal => $"doubleProposal:{NameOf(happened.Block)},{NameOf(happened.Earlier!)}",
-                _ => "unknown",
-            });
-        }
-
-        return string.Join(' ', texts);
-    }
+            ForksChange.Incorporated => $"incorporated:{NameOf(happened.Block)}",
+            ForksChange.Finalized => $"makeFinal:{NameOf(happened.Block)} finalized:{NameOf(happened.Block)}",
+            ForksChange.DoubleProposal => $"doubleProposal:{NameOf(happened.Block)},{NameOf(happened.Earlier!)}",
+            _ => "unknown",
+        }));
 
     private Block Add(JsonElement json)
     {
@@ -182,9 +162,8 @@ internal sealed class LeaderSequences : IRecordings
     private static KnownEpochs? Built(JsonElement c, byte[] source)
     {
         View first = c.View("firstView");
-        List<Seat> seats = [];
-        foreach (JsonElement weight in c.Get("weights").EnumerateArray())
-            seats.Add(new Seat(new NodeId(seats.Count), weight.GetUInt64(), false));
+        List<Seat> seats = [.. c.Get("weights").EnumerateArray()
+            .Select((weight, node) => new Seat(new NodeId(node), weight.GetUInt64(), false))];
         var final = new View(first.Value + c.Unsigned("count") - 1);
         if (final < first) return null;
         try

@@ -56,12 +56,7 @@ internal sealed class GeneratorOutputs : IRecordings
         comparison.Same("samplesOfIdentity", c.Get("samplesOfIdentity"), sampled);
     }
 
-    private static int[] Identity(int n)
-    {
-        int[] items = new int[n];
-        for (int i = 0; i < n; i++) items[i] = i;
-        return items;
-    }
+    private static int[] Identity(int n) => [.. Enumerable.Range(0, n)];
 }
 
 /// <summary>Compares the assignment of chunks to verification nodes with flow-go's.</summary>

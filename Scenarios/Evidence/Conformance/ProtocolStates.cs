@@ -58,18 +58,9 @@ internal sealed class ProtocolStates(string name, VersionSupport support) : IRec
         }
     }
 
-    private static List<SealedEvents> Seals(JsonElement seals)
-    {
-        List<SealedEvents> all = [];
-        foreach (JsonElement seal in seals.EnumerateArray())
-        {
-            List<ServiceEvent> events = [];
-            foreach (JsonElement e in seal.Get("serviceEvents").EnumerateArray()) events.Add(Event(e));
-            all.Add(new SealedEvents(new Height(seal.Unsigned("sealedBlockHeight")), events));
-        }
-
-        return all;
-    }
+    private static List<SealedEvents> Seals(JsonElement seals) =>
+        [.. seals.EnumerateArray().Select(seal => new SealedEvents(new Height(seal.Unsigned("sealedBlockHeight")),
+            [.. seal.Get("serviceEvents").EnumerateArray().Select(Event)]))];
 
     private static ServiceEvent Event(JsonElement e) => e.Text("type") switch
     {
@@ -117,12 +108,8 @@ internal sealed class ProtocolStates(string name, VersionSupport support) : IRec
         return string.Join(", ", told);
     }
 
-    private static string Told(IReadOnlyList<EventOutcome> outcomes)
-    {
-        List<string> told = [];
-        foreach (EventOutcome outcome in outcomes) told.Add(RecordedProtocol.Spelled(outcome));
-        return string.Join(", ", told);
-    }
+    private static string Told(IReadOnlyList<EventOutcome> outcomes) =>
+        string.Join(", ", outcomes.Select(RecordedProtocol.Spelled));
 }
 
 /// <summary>Compares with flow-go which protocol state versions can be bootstrapped from and upgraded to.</summary>

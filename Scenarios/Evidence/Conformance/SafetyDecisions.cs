@@ -193,9 +193,7 @@ internal sealed class ViewChanges : IRecordings
         comparison.Same("newViewEvent", step.UnsignedOrNull("newViewEvent"), change?.To.Value);
         comparison.Same("newViewTimeout_ns",
             step.UnsignedOrNull("newViewTimeout_ns"), (ulong?)change?.Timeout.Nanoseconds);
-        List<string> events = [];
-        foreach (JsonElement text in step.Get("events").EnumerateArray()) events.Add(text.GetString() ?? "");
-        comparison.Same("events", string.Join(' ', events), Events(change));
+        comparison.Same("events", step.Joined("events"), Events(change));
     }
 
     private static string Events(ViewChange? change) => change is not { } c

@@ -154,13 +154,9 @@ internal sealed class BeaconChecks : IRecordings
         comparison.Same("valid", c.Flag("valid"), BeaconValidity.IsValid(Beacon(c, 0))));
 
     /// <summary>Parses a recorded version beacon.</summary>
-    public static ServiceEvent.VersionBeacon Beacon(JsonElement json, ulong sequence)
-    {
-        List<VersionBoundary> boundaries = [];
-        foreach (JsonElement b in json.Get("boundaries").EnumerateArray())
-            boundaries.Add(new VersionBoundary(new Height(b.Unsigned("blockHeight")), b.Text("version")));
-        return new ServiceEvent.VersionBeacon(boundaries, sequence);
-    }
+    public static ServiceEvent.VersionBeacon Beacon(JsonElement json, ulong sequence) =>
+        new([.. json.Get("boundaries").EnumerateArray()
+            .Select(b => new VersionBoundary(new Height(b.Unsigned("blockHeight")), b.Text("version")))], sequence);
 }
 
 /// <summary>Compares the ordering of semantic versions with flow-go's.</summary>

@@ -3,7 +3,6 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Faults;
 using FlowSim.HotStuff;
 using FlowSim.Network;
-using FlowSim.Scenarios.Reading;
 using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
@@ -11,17 +10,10 @@ namespace FlowSim.Scenarios.Evidence.Validation;
 /// <summary>Precomputed values of closed-form formulas (Scenarios/Data/closed-forms.csv).</summary>
 internal static class ClosedForms
 {
-    private static readonly Dictionary<string, double> Values = Read();
+    private static readonly Dictionary<string, double> Values = OwnFile.Rows("closed-forms.csv")
+        .ToDictionary(row => row[0].Text, row => double.Parse(row[2].Text, CultureInfo.InvariantCulture));
 
     public static double Value(string id) => Values[id];
-
-    private static Dictionary<string, double> Read()
-    {
-        var values = new Dictionary<string, double>();
-        foreach (IReadOnlyList<YamlScalar> row in OwnFile.Rows("closed-forms.csv"))
-            values.Add(row[0].Text, double.Parse(row[2].Text, CultureInfo.InvariantCulture));
-        return values;
-    }
 }
 
 /// <summary>Idealized networks in which closed forms hold: equal nodes in one region, without processing
@@ -357,12 +349,7 @@ internal sealed class PacemakerTable : IPublishedFigures
         foreach (int round in Rounds)
             findings.Add(Of($"PM-T-{round}", "timeout after failed rounds, s", 1, timeouts[round]));
         foreach (int count in Sums)
-        {
-            double sum = 0;
-            for (int round = 0; round < count; round++) sum += timeouts[round];
-            findings.Add(Of($"PM-SUM-{count}", "time spent in failed rounds, s", count, sum));
-        }
-
+            findings.Add(Of($"PM-SUM-{count}", "time spent in failed rounds, s", count, timeouts[..count].Sum()));
         return new FamilyResult(findings, []);
     }
 

@@ -49,9 +49,8 @@ internal static class CruiseWorld
     /// <param name="node">The node whose controller is observed.</param>
     public static ErrorCurve Run(RunSpec spec, IReadOnlyList<(ulong View, long Milliseconds)> milliseconds, int node)
     {
-        var script = new Dictionary<ulong, SimDuration>();
-        foreach ((ulong view, long length) in milliseconds)
-            script.Add(Origin + view, SimDuration.FromMilliseconds(length));
+        var script = milliseconds.ToDictionary(
+            one => Origin + one.View, one => SimDuration.FromMilliseconds(one.Milliseconds));
         var curve = new ErrorCurve(node);
         Seams stretched = Seams.Default with
         {
@@ -112,15 +111,8 @@ internal sealed class ErrorCurve(int node) : IProbe
     /// <summary>
     /// The first view, starting at <c>from</c>, whose error satisfies the predicate; the last view if none does.
     /// </summary>
-    public ulong First(ulong from, Predicate<double> isSuch)
-    {
-        foreach ((ulong view, double error) in points)
-        {
-            if (view >= from && isSuch(error)) return view;
-        }
-
-        return points[^1].View;
-    }
+    public ulong First(ulong from, Predicate<double> isSuch) =>
+        points.FirstOrDefault(point => point.View >= from && isSuch(point.Error), points[^1]).View;
 
     /// <summary>Share of views in a range whose error satisfies the predicate.</summary>
     public double Share(ulong from, ulong to, Predicate<double> isSuch)

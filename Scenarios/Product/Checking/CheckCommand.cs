@@ -7,6 +7,7 @@ using FlowSim.Scenarios.Records;
 using FlowSim.Scenarios.Replaying;
 using FlowSim.Scenarios.Running;
 using FlowSim.Scenarios.Workers;
+using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Checking;
 
@@ -260,37 +261,18 @@ internal sealed class AcceptedFile(string path)
     private static IEnumerable<string> Between(
         string name, (int Number, string Text)[] old, (int Number, string Text)[] now)
     {
-        int[,] common = new int[old.Length + 1, now.Length + 1];
-        for (int i = old.Length - 1; i >= 0; i--)
-        {
-            for (int j = now.Length - 1; j >= 0; j--)
-            {
-                common[i, j] = IsSame(i, j) ? common[i + 1, j + 1] + 1 : Math.Max(common[i + 1, j], common[i, j + 1]);
-            }
-        }
-
         Queue<string> gone = [];
         Queue<(int Number, string Text)> came = [];
-        for ((int i, int j) = (0, 0); i < old.Length || j < now.Length;)
+        int index = 0;
+        string[] older = [.. old.Select(line => line.Text)], newer = [.. now.Select(line => line.Text)];
+        foreach (string marked in LineDifference.Of(older, newer))
         {
-            if (i < old.Length && j < now.Length && IsSame(i, j))
-            {
-                foreach (string edit in Told(now[j].Number)) yield return edit;
-                (i, j) = (i + 1, j + 1);
-            }
-            else if (j == now.Length || (i < old.Length && common[i + 1, j] >= common[i, j + 1]))
-            {
-                gone.Enqueue(old[i++].Text);
-            }
-            else
-            {
-                came.Enqueue(now[j++]);
-            }
+            if (marked[0] is '-') gone.Enqueue(marked[2..]);
+            else if (marked[0] is '+') came.Enqueue(now[index++]);
+            else foreach (string edit in Told(now[index++].Number)) yield return edit;
         }
 
         foreach (string edit in Told(now.Length == 0 ? 1 : now[^1].Number)) yield return edit;
-
-        bool IsSame(int i, int j) => old[i].Text == now[j].Text;
 
         IEnumerable<string> Told(int next)
         {
@@ -308,8 +290,6 @@ internal sealed class AcceptedFile(string path)
             .Select((line, i) => (Number: i + 1, Text: line.Split(" #")[0].Trim()))
             .Where(line => line.Text.Length > 0 && line.Text[0] != '#'),
     ];
-
-    private static string Invariant(FormattableString text) => FormattableString.Invariant(text);
 }
 
 /// <summary>A copy of the build that ran the last passing check, so that a failing check can find where its traces

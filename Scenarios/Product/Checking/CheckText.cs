@@ -5,6 +5,7 @@ using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Running;
+using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Checking;
 
@@ -358,6 +359,4 @@ public static class CheckText
 
     private static string Runs(int count, string verb = "are") =>
         Invariant($"{count} {(count == 1 ? "run" : "runs")} {(count == 1 && verb is "are" ? "is" : verb)}").TrimEnd();
-
-    private static string Invariant(FormattableString text) => FormattableString.Invariant(text);
 }

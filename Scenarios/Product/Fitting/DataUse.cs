@@ -44,8 +44,6 @@ internal sealed class DataUse
     private readonly List<IgnoredData> ignored = [];
     private readonly Dictionary<(IgnoredAs, string), int> places = [];
 
-    public IReadOnlyList<string> Used => used;
-
     public IReadOnlyList<IgnoredData> Ignored => ignored;
 
     public SheetPart Part => new("Which data were used?", used.Count == 0 ? "None." : "")

@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
+using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Fitting;
 
@@ -106,6 +107,4 @@ internal sealed class PastDays(IReadOnlyList<Header> blocks, Attendance who, str
     private static string LateOf((string Leader, double Seconds) late) => Invariant(
         $"{{ slow-link: {{ extra: {1000 * late.Seconds:0}ms }}, from: {{ nodes: [{Quote.Yaml(late.Leader)}] }}, ")
         + "during: 0s.. }";
-
-    private static string Invariant(FormattableString text) => FormattableString.Invariant(text);
 }

@@ -36,13 +36,8 @@ public static class Flags
     /// <summary>Replaces the key <c>flags</c> by the flags it names; a flag set twice is refused.</summary>
     public static YamlMapping Expand(YamlMapping written)
     {
-        List<YamlEntry> entries = [];
-        foreach (YamlEntry entry in written.Entries)
-        {
-            if (entry.Key.Text is "flags") entries.AddRange(Shape.Read(entry.Value).Entries);
-            else entries.Add(entry);
-        }
-
+        List<YamlEntry> entries = [.. written.Entries.SelectMany(entry =>
+            entry.Key.Text is "flags" ? Shape.Read(entry.Value).Entries : [entry])];
         YamlMapping expanded = written with { Entries = entries };
         expanded.RefuseDuplicates();
         return expanded;

@@ -34,8 +34,7 @@ public sealed record WrittenGrid(
                 "a grid generates its own parameter sets; keep one set as their base");
         if (scenario.Sets[0].Upgrade is { } own)
             throw own.At.Error("in a grid the strategies and cases override 'upgrade'; move this under the scenario");
-        List<string> names = [];
-        foreach (GridLayer one in Cases) names.Add(one.Name.Text);
+        List<string> names = [.. Cases.Select(one => one.Name.Text)];
         foreach (WrittenCriterion criterion in Scoreboard)
         {
             foreach (WrittenCondition condition in criterion.All)

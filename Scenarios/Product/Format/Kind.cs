@@ -50,19 +50,9 @@ public static class Choices
     public static MappedShape<string, T> Of<T>(
         string what, IReadOnlyList<(string Name, T Value)> named, IReadOnlyList<string>? former = null)
     {
-        List<string> names = [];
-        foreach ((string name, _) in named) names.Add(name);
-        return new MappedShape<string, T>(Scalars.OneOf(what, names, former), (text, _) => ValueOf(named, text),
+        string[] names = [.. named.Select(word => word.Name)];
+        return new MappedShape<string, T>(Scalars.OneOf(what, names, former),
+            (text, _) => named.First(word => word.Name == text).Value,
             value => named.First(word => EqualityComparer<T>.Default.Equals(word.Value, value)).Name);
-    }
-
-    private static T ValueOf<T>(IReadOnlyList<(string Name, T Value)> named, string text)
-    {
-        foreach ((string name, T value) in named)
-        {
-            if (name == text) return value;
-        }
-
-        throw new ArgumentOutOfRangeException(nameof(text));
     }
 }

@@ -27,8 +27,7 @@ public sealed record WrittenMap(Place At, WrittenAxis X, WrittenAxis Y, Limit Ou
         if (!X.IsSets && !Y.IsSets && sets.Count > 1)
             throw At.Error(
                 "the scenario has several sets, but neither axis is 'sets'; add such an axis, or keep one set");
-        List<string> names = [];
-        foreach (WrittenSet set in sets) names.Add(set.Name);
+        List<string> names = [.. sets.Select(set => set.Name)];
         foreach (WrittenLevel level in (IReadOnlyList<WrittenLevel>)[.. X.Levels, .. Y.Levels])
         {
             if (level.Set is { } set && !names.Contains(set.Text))
@@ -94,15 +93,8 @@ public sealed record ScenarioMap(WrittenMap Text)
         return cells;
     }
 
-    private static ParameterSet SetOf(string? name, IReadOnlyList<ParameterSet> sets)
-    {
-        foreach (ParameterSet set in sets)
-        {
-            if (name is null || set.Name == name) return set;
-        }
-
-        throw new ArgumentOutOfRangeException(nameof(name));
-    }
+    private static ParameterSet SetOf(string? name, IReadOnlyList<ParameterSet> sets) =>
+        sets.First(set => name is null || set.Name == name);
 
     private static IReadOnlyList<T> Both<T>(T? first, T? second)
         where T : class
@@ -251,17 +243,11 @@ public static class AxisFormat
     }
 
     /// <summary>Copies an entry, adding a share to the node selector under a key.</summary>
-    private static YamlMapping Added(YamlMapping mapping, string key, YamlScalar share)
+    private static YamlMapping Added(YamlMapping mapping, string key, YamlScalar share) => mapping with
     {
-        List<YamlEntry> entries = [];
-        foreach (YamlEntry entry in mapping.Entries)
-        {
-            bool isChoice = entry.Key.Text == key;
-            entries.Add(!isChoice ? entry : entry with { Value = Added((YamlMapping)entry.Value, share) });
-        }
-
-        return mapping with { Entries = entries };
-    }
+        Entries = [.. mapping.Entries.Select(entry =>
+            entry.Key.Text != key ? entry : entry with { Value = Added((YamlMapping)entry.Value, share) })],
+    };
 
     private static YamlMapping Added(YamlMapping choice, YamlScalar share) => choice with
     {

@@ -111,18 +111,9 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
     private static bool IsRepeated(IReadOnlyList<YamlScalar> row, IReadOnlyList<YamlScalar> header) =>
         row.Select(cell => cell.Text).SequenceEqual(header.Select(cell => cell.Text));
 
-    private static int ColumnOf(IReadOnlyList<YamlScalar> header, int column)
-    {
-        foreach (string name in Columns[column])
-        {
-            for (int i = 0; i < header.Count; i++)
-            {
-                if (Nearest.IsSame(name, header[i].Text)) return i;
-            }
-        }
-
-        return -1;
-    }
+    private static int ColumnOf(IReadOnlyList<YamlScalar> header, int column) =>
+        Columns[column].Select(name => header.ToList().FindIndex(cell => Nearest.IsSame(name, cell.Text)))
+            .FirstOrDefault(index => index >= 0, -1);
 
     private sealed class Reader
     {

@@ -21,15 +21,8 @@ public static class NodesFormat
     ];
 
     /// <summary>A role's name in keys, node lists and node names.</summary>
-    public static string NameOf(Role role)
-    {
-        foreach ((string name, Role candidate) in Roles)
-        {
-            if (candidate == role) return name;
-        }
-
-        throw new ArgumentOutOfRangeException(nameof(role));
-    }
+    public static string NameOf(Role role) =>
+        Roles.FirstOrDefault(one => one.Role == role).Name ?? throw new ArgumentOutOfRangeException(nameof(role));
 
     private static readonly IReadOnlyList<Field<long>> CountFields = Count();
 
@@ -71,13 +64,9 @@ public static class NodesFormat
         return new WrittenNodes(at.At, null, counts, (ulong)weight);
     }
 
-    private static List<Field<long>> Count()
-    {
-        List<Field<long>> fields = [];
-        foreach ((string name, _) in Roles)
-            fields.Add(new Field<long>(name, Applies.Always, Scalars.Whole(0, 10_000), $"Number of {name} nodes."));
-        return fields;
-    }
+    private static List<Field<long>> Count() =>
+        [.. Roles.Select(role =>
+            new Field<long>(role.Name, Applies.Always, Scalars.Whole(0, 10_000), $"Number of {role.Name} nodes."))];
 }
 
 /// <summary>A parsed node selector.</summary>
@@ -183,22 +172,9 @@ public static class ChoiceFormat
         };
     }
 
-    private static MappedShape<string, Role> RoleShape()
-    {
-        List<string> names = [];
-        foreach ((string name, _) in NodesFormat.Roles) names.Add(name);
-        return new MappedShape<string, Role>(Scalars.OneOf("a role", names), (text, _) => RoleOf(text));
-    }
-
-    private static Role RoleOf(string text)
-    {
-        foreach ((string name, Role role) in NodesFormat.Roles)
-        {
-            if (string.Equals(name, text, System.StringComparison.Ordinal)) return role;
-        }
-
-        throw new System.ArgumentOutOfRangeException(nameof(text));
-    }
+    private static MappedShape<string, Role> RoleShape() =>
+        new(Scalars.OneOf("a role", [.. NodesFormat.Roles.Select(role => role.Name)]),
+            (text, _) => NodesFormat.Roles.First(role => role.Name == text).Role);
 }
 
 /// <summary>Nodes that join or leave at an epoch boundary.</summary>

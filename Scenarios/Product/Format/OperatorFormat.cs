@@ -119,13 +119,9 @@ public static class OperatorFormat
     }
 
     private static List<Field<T>> PerRole<T>(
-        string key, Shape<T> shape, string description, Func<Role, KeyCondition>? applies = null)
-    {
-        List<Field<T>> fields = [];
-        foreach ((string name, Role role) in NodesFormat.Roles)
-            fields.Add(new Field<T>($"{name}-{key}", applies?.Invoke(role) ?? Applies.Always, shape, description));
-        return fields;
-    }
+        string key, Shape<T> shape, string description, Func<Role, KeyCondition>? applies = null) =>
+        [.. NodesFormat.Roles.Select(role =>
+            new Field<T>($"{role.Name}-{key}", applies?.Invoke(role.Role) ?? Applies.Always, shape, description))];
 }
 
 /// <summary>A parsed <c>recovery</c> entry whose node selectors are not yet resolved.</summary>

@@ -81,13 +81,10 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
     private bool MayBeHeader(IReadOnlyList<YamlScalar> row) => row.Count > second && (IsNumbering(row)
         || (!row.Any(IsNumber) && row.Where((_, column) => column != first && column != second).Any(IsName)));
 
-    private int[] NumericColumns(int header)
-    {
-        SortedSet<int> columns = [];
-        foreach (IReadOnlyList<YamlScalar> row in rows.Skip(header + 1).Where(IsPair))
-            columns.UnionWith(Enumerable.Range(0, row.Count).Where(column => IsNumber(row[column])));
-        return [.. columns];
-    }
+    private int[] NumericColumns(int header) =>
+        [.. rows.Skip(header + 1).Where(IsPair)
+            .SelectMany(row => Enumerable.Range(0, row.Count).Where(column => IsNumber(row[column])))
+            .Distinct().Order()];
 
     private bool HasNumberForName(IReadOnlyList<YamlScalar> row) =>
         row.Count > second && (IsNumber(row[first]) || IsNumber(row[second])) && !IsNumbering(row);

@@ -103,13 +103,6 @@ internal sealed record RttPairs(int Header, int From, int To, int Time)
         return null;
     }
 
-    private static int IndexOf(IReadOnlyList<YamlScalar> names, Regex word)
-    {
-        for (int i = 0; i < names.Count; i++)
-        {
-            if (word.IsMatch(names[i].Text)) return i;
-        }
-
-        return -1;
-    }
+    private static int IndexOf(IReadOnlyList<YamlScalar> names, Regex word) =>
+        names.ToList().FindIndex(name => word.IsMatch(name.Text));
 }

@@ -63,9 +63,7 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
     public NodeSet Among(WrittenChoice choice, string purpose, IReadOnlySet<int> taken)
     {
         // Without a seed, it is unknown which nodes earlier selectors drew, so no node counts as taken.
-        HashSet<string> names = [];
-        if (luck is not null)
-            foreach (int node in taken) names.Add(nodes[node].Name);
+        HashSet<string> names = luck is null ? [] : [.. taken.Select(node => nodes[node].Name)];
         return Of(choice, purpose, node => !names.Contains(node.Name),
             " that an earlier entry has not already selected");
     }
@@ -190,13 +188,8 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
             $"this share of {candidates} nodes is less than one node; write 'count: 1' or a larger share"));
     }
 
-    private List<int> Draw(List<int> candidates, Luck.Purpose purpose)
-    {
-        List<(ulong Draw, int Node)> draws = [];
-        foreach (int node in candidates) draws.Add((purpose.Draw(Mix64.OfText(nodes[node].Name)), node));
-        draws.Sort();
-        return draws.ConvertAll(draw => draw.Node);
-    }
+    private List<int> Draw(List<int> candidates, Luck.Purpose purpose) =>
+        [.. candidates.OrderBy(node => purpose.Draw(Mix64.OfText(nodes[node].Name))).ThenBy(node => node)];
 
     private List<int> Candidates(WrittenChoice choice, Predicate<NodeSpec> isAble)
     {
@@ -219,8 +212,7 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
 
     private HashSet<string> Known(IReadOnlyList<YamlScalar> names, bool mayBeGroups = false)
     {
-        List<string> all = [];
-        foreach (NodeSpec node in nodes) all.Add(node.Name);
+        List<string> all = [.. nodes.Select(node => node.Name)];
         NameIndex known = new(all);
         HashSet<string> asked = [];
         foreach (YamlScalar name in names)

@@ -54,9 +54,7 @@ public static class PlanText
         decimal messages = 0;
         foreach (PlannedRun run in runs)
         {
-            int votes = 0;
-            foreach (NodeSpec node in run.Spec.Nodes)
-                votes += node is { Role: Role.Consensus, Weight: > 0, TwinOf: null } ? 1 : 0;
+            int votes = run.Spec.Nodes.Count(node => node is { Role: Role.Consensus, Weight: > 0, TwinOf: null });
             messages += (decimal)run.Weight * run.Set.Timeline.PlannedViews * (run.Spec.Nodes.Count - 1 + votes - 1);
         }
 
@@ -290,18 +288,12 @@ public static class PlanText
     private static string Runs(int count) =>
         count == 1 ? "1 run" : FormattableString.Invariant($"{count} runs");
 
-    private static string ByRole(IReadOnlyList<NodeSpec> nodes)
-    {
-        List<string> parts = [];
-        foreach ((string name, Role role) in NodesFormat.Roles)
-        {
-            int count = 0;
-            foreach (NodeSpec node in nodes) count += node.Role == role ? 1 : 0;
-            if (count > 0) parts.Add(FormattableString.Invariant($"{count} {name}"));
-        }
-
-        return string.Join(", ", parts);
-    }
+    private static string ByRole(IReadOnlyList<NodeSpec> nodes) =>
+        string.Join(", ",
+            from role in NodesFormat.Roles
+            let count = nodes.Count(node => node.Role == role.Role)
+            where count > 0
+            select FormattableString.Invariant($"{count} {role.Name}"));
 
     /// <summary>The changed constants, which no flag can set on a real node.</summary>
     private static string ChangedConstants(Parameters parameters) => string.Join(", ",

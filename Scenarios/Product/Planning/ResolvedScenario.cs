@@ -271,16 +271,8 @@ public sealed class ResolvedScenario
         }
     }
 
-    private static int[] Where(int[] sideOf, Predicate<int> isMeant)
-    {
-        List<int> nodes = [];
-        for (int node = 0; node < sideOf.Length; node++)
-        {
-            if (isMeant(sideOf[node])) nodes.Add(node);
-        }
-
-        return [.. nodes];
-    }
+    private static int[] Where(int[] sideOf, Predicate<int> isMeant) =>
+        [.. Enumerable.Range(0, sideOf.Length).Where(node => isMeant(sideOf[node]))];
 
     /// <summary>
     /// Names the random stream that selects nodes for the next scenario entry of this kind. Each kind is numbered

@@ -56,12 +56,8 @@ public sealed class EitherShape<T>(
         }
     }
 
-    public override JsonObject Schema(bool isPartial)
-    {
-        JsonArray choices = [];
-        foreach (Shape shape in Inner) choices.Add((JsonNode)shape.Schema(isPartial));
-        return new JsonObject { ["anyOf"] = choices };
-    }
+    public override JsonObject Schema(bool isPartial) =>
+        new() { ["anyOf"] = new JsonArray([.. Inner.Select(shape => shape.Schema(isPartial))]) };
 
     public override T Read(YamlNode node) => Of(node).Read(node);
 

@@ -206,29 +206,17 @@ public sealed class Values(YamlMapping mapping)
     /// <summary>The part of the section with these keys only.</summary>
     public YamlMapping Only(IReadOnlyList<Field> fields)
     {
-        List<YamlEntry> entries = [];
-        foreach (YamlEntry entry in mapping.Entries)
-        {
-            foreach (Field field in fields)
-            {
-                if (field.Key == entry.Key.Text) entries.Add(entry);
-            }
-        }
-
-        return mapping with { Entries = entries };
+        IEnumerable<YamlEntry> entries =
+            mapping.Entries.Join(fields, entry => entry.Key.Text, field => field.Key, (entry, _) => entry);
+        return mapping with { Entries = [.. entries] };
     }
 
     /// <summary>An error about a combination of fields, located at the first one that the user wrote.</summary>
     /// <remarks>Fields from other files, such as a profile, are skipped, as the user cannot fix them.</remarks>
     public ScenarioException Error(string message, params IReadOnlyList<Field> about)
     {
-        foreach (Field field in about)
-        {
-            if (mapping.Find(field.Key) is { } node
-                && node.At.File == mapping.At.File)
-                return node.At.Error(message);
-        }
-
-        return mapping.At.Error(message);
+        YamlNode? written = about.Select(field => mapping.Find(field.Key)).OfType<YamlNode>()
+            .FirstOrDefault(node => node.At.File == mapping.At.File);
+        return (written ?? mapping).At.Error(message);
     }
 }

@@ -51,19 +51,12 @@ public sealed record InputFile(string Name, byte[] Bytes, string Text)
     }
 
     /// <summary>The sorted names, without extension, of the embedded files in a folder.</summary>
-    public static IReadOnlyList<string> BuiltInNames(string folder, string ending)
-    {
-        List<string> names = [];
-        foreach (string resource in typeof(InputFile).Assembly.GetManifestResourceNames())
-        {
-            if (resource.StartsWith(folder + "/", StringComparison.Ordinal)
+    public static IReadOnlyList<string> BuiltInNames(string folder, string ending) =>
+        [.. typeof(InputFile).Assembly.GetManifestResourceNames()
+            .Where(resource => resource.StartsWith(folder + "/", StringComparison.Ordinal)
                 && resource.EndsWith(ending, StringComparison.Ordinal))
-                names.Add(resource[(folder.Length + 1)..^ending.Length]);
-        }
-
-        names.Sort(StringComparer.Ordinal);
-        return names;
-    }
+            .Select(resource => resource[(folder.Length + 1)..^ending.Length])
+            .Order(StringComparer.Ordinal)];
 
     /// <summary>An I/O error's message, with the file named as the user wrote it.</summary>
     public static string Reason(Exception failed, string path, string name) =>

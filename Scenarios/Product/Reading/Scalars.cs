@@ -212,12 +212,7 @@ public static class Scalars
         Func<string, string?>? meant = null) => new(
         expected, text => Nearest.Same(text, words) ?? throw new FormatException($"'{text}' is not {expected}; "
             + (meant?.Invoke(text) ?? Nearest.Allowed(text, words, "flowsim schema"))),
-        () =>
-        {
-            JsonArray allowed = [];
-            foreach (string word in words.Concat(former ?? [])) allowed.Add((JsonNode)word);
-            return new JsonObject { ["type"] = "string", ["enum"] = allowed };
-        },
+        () => new JsonObject { ["type"] = "string", ["enum"] = new JsonArray([.. words, .. former ?? []]) },
         words.Count <= MostListed ? string.Join(" | ", words) : null, word => word);
 
     /// <summary>The canonical form of a user-chosen name. It does not apply to the parameter sets of a sweep.</summary>

@@ -16,7 +16,7 @@ public sealed class Section<T>(
 
     public override IReadOnlyList<Field> Fields => fields;
 
-    public override IReadOnlyList<Shape> Inner => ShapesOf(fields);
+    public override IReadOnlyList<Shape> Inner => [.. fields.Select(one => one.Shape)];
 
     /// <summary>Returns advice for an unknown key and its value, or null to suggest a similar key.</summary>
     internal Func<YamlEntry, string?>? KeyAdvice { get; init; }
@@ -70,14 +70,9 @@ public sealed class Section<T>(
     {
         if (lower is not YamlMapping below || upper is not YamlMapping written) return upper;
         YamlMapping above = Without(written, entry => IsEmpty(entry) && !FieldOf(entry.Key)!.IsClearedBy(entry.Value));
-        List<YamlEntry> entries = [];
         bool chosenAbove = Chosen(above) is not null;
-        foreach (YamlEntry entry in below.Entries)
-        {
-            bool isChoice = chosenAbove && IsChoice(entry.Key.Text);
-            if (!isChoice && above.Find(entry.Key.Text) is null) entries.Add(entry);
-        }
-
+        List<YamlEntry> entries = [.. below.Entries.Where(entry =>
+            !(chosenAbove && IsChoice(entry.Key.Text)) && above.Find(entry.Key.Text) is null)];
         foreach (YamlEntry entry in above.Entries)
         {
             YamlNode? under = below.Find(entry.Key.Text);
@@ -248,15 +243,8 @@ public sealed class Section<T>(
         return (known.Length > 0 ? known : taken).Select(one => one.Guess);
     }
 
-    private Field? FieldOf(YamlScalar key)
-    {
-        foreach (Field field in fields)
-        {
-            if (field.Key == key.Text) return field;
-        }
-
-        return Others?.FieldOf(key.Text);
-    }
+    private Field? FieldOf(YamlScalar key) =>
+        fields.FirstOrDefault(field => field.Key == key.Text) ?? Others?.FieldOf(key.Text);
 
     private YamlEntry? Chosen(YamlMapping mapping)
     {
@@ -278,29 +266,9 @@ public sealed class Section<T>(
     private Field? ChoiceWith(string key) => exactlyOne.FirstOrDefault(choice =>
         choice.Shape.Fields.Any(field => field.Key == key));
 
-    private bool IsChoice(string key)
-    {
-        foreach (Field field in exactlyOne)
-        {
-            if (field.Key == key) return true;
-        }
+    private bool IsChoice(string key) => exactlyOne.Any(field => field.Key == key);
 
-        return false;
-    }
-
-    private static List<Shape> ShapesOf(IReadOnlyList<Field> of)
-    {
-        List<Shape> shapes = [];
-        foreach (Field field in of) shapes.Add(field.Shape);
-        return shapes;
-    }
-
-    private static List<string> Keys(IReadOnlyList<Field> of)
-    {
-        List<string> keys = [];
-        foreach (Field field in of) keys.Add(field.Key);
-        return keys;
-    }
+    private static List<string> Keys(IReadOnlyList<Field> of) => [.. of.Select(field => field.Key)];
 
     private static string Names(IReadOnlyList<Field> of) => string.Join(", ", Keys(of));
 }

@@ -47,12 +47,8 @@ internal static class SectionSchema
         JsonArray choices = [];
         foreach (Field field in exactlyOne)
         {
-            JsonArray others = [];
-            foreach (Field other in exactlyOne)
-            {
-                if (other != field) others.Add((JsonNode)new JsonObject { ["required"] = new JsonArray(other.Key) });
-            }
-
+            JsonArray others = new([.. exactlyOne.Where(other => other != field)
+                .Select(other => new JsonObject { ["required"] = new JsonArray(other.Key) })]);
             JsonObject choice = orNone ? [] : new() { ["required"] = new JsonArray(field.Key) };
             if (others.Count > 0) choice["not"] = new JsonObject { ["anyOf"] = others };
             choices.Add((JsonNode)choice);

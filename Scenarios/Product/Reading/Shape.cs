@@ -213,12 +213,7 @@ public sealed class ListShape<T>(string expected, Shape<T> item, int least, int 
         return schema;
     }
 
-    public override IReadOnlyList<T> Read(YamlNode node)
-    {
-        List<T> values = [];
-        foreach (YamlNode inner in Items(node)) values.Add(item.Read(inner));
-        return values;
-    }
+    public override IReadOnlyList<T> Read(YamlNode node) => Items(node).Select(item.Read).ToList();
 
     /// <summary>Validates a list. An invalid item is reported before a too-short list.</summary>
     public override void Check(YamlNode node)

@@ -78,14 +78,9 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
         {
             // Any text has spaces, so a single space is the separator of last resort.
             if (separator is " " && most > 1) break;
-            Dictionary<int, int> lengths = [];
-            foreach (string line in lines)
-            {
-                int cells = separator is "  " ? Regex.Count(line, "  +") : line.AsSpan().Count(separator);
-                if (cells > 0) lengths[cells] = lengths.GetValueOrDefault(cells) + 1;
-            }
-
-            int same = lengths.Values.DefaultIfEmpty().Max();
+            int same = lines
+                .Select(line => separator is "  " ? Regex.Count(line, "  +") : line.AsSpan().Count(separator))
+                .Where(cells => cells > 0).CountBy(cells => cells).Select(rows => rows.Value).DefaultIfEmpty().Max();
             if (same > most) (best, most) = (separator, same);
         }
 

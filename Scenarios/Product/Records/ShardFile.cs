@@ -20,10 +20,6 @@ public sealed partial record ShardFile(string Path, int Count, string Build)
     private const string Ending = ".shard";
     private const int CheckLength = 16;
 
-    /// <summary>The shard, parsed from the file name.</summary>
-    internal Shard Shard =>
-        new(int.Parse(System.IO.Path.GetFileName(Path).Split('-')[0], CultureInfo.InvariantCulture), Count);
-
     /// <summary>The shard files in a folder, ordered by name.</summary>
     public static IEnumerable<ShardFile> In(string folder) => Directory.Exists(folder)
         ? Directory.EnumerateFiles(folder, $"*{Ending}").Order(StringComparer.Ordinal).Select(At).OfType<ShardFile>()

@@ -2,6 +2,7 @@ using System.Numerics;
 using FlowSim.HotStuff;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
+using static System.FormattableString;
 using static FlowSim.Scenarios.Watching.LiveControl;
 
 namespace FlowSim.Scenarios.Watching;
@@ -134,6 +135,4 @@ internal static class ParameterControls
 
         return scenario.With(Faults, faults.Count > 0 ? Yaml.List(faults) : null);
     }
-
-    private static string Invariant(FormattableString text) => FormattableString.Invariant(text);
 }

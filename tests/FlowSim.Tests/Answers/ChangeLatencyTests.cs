@@ -92,7 +92,7 @@ public sealed class ChangeLatencyTests
         ScenarioResult result = Result($"{Image(Higher, "60s")}; may-halt: true; "
             + "faults: [ { crash: { role: consensus, count: 3 }, during: 75s.. } ]");
 
-        PhaseEstimates finality = result.ChangeLatencies![0].Of(ChangeMeasure.BlockFinality)!;
+        PhaseEstimates finality = PhasesOf(result, ChangeMeasure.BlockFinality);
 
         Assert.That((finality.Before!.Censoring, finality.During!.Censoring), Is.EqualTo((Bound.None, Bound.AtLeast)));
         Assert.That(finality.After, Is.Null);
@@ -105,7 +105,7 @@ public sealed class ChangeLatencyTests
             + "change: { chunks-affected: 1% }, rollout: { over: 1m }, verifiers: by-operator, "
             + "drain: { window: 1m } }")).Scenarios[0];
 
-        PhaseEstimates seal = result.ChangeLatencies![0].Of(ChangeMeasure.TransactionSeal)!;
+        PhaseEstimates seal = PhasesOf(result, ChangeMeasure.TransactionSeal);
 
         Assert.That((result.Subject, LatencySubject.IsOf(result)), Is.EqualTo((AnswerSubject.Risk, false)));
         Assert.That(PeriodClaims.Of(result).Tables, Has.Count.EqualTo(1));
@@ -113,9 +113,12 @@ public sealed class ChangeLatencyTests
         Assert.That(seal.During!.Value, Is.InRange(seal.Before.Value + 5, seal.Peak!.Value - 5));
     }
 
+    private static PhaseEstimates PhasesOf(ScenarioResult result, ChangeMeasure measure) =>
+        result.ChangeLatencies![0].Measures.Single(one => one.Measure == measure);
+
     private static void AssertEarly(ScenarioResult result)
     {
-        double interval = result.ChangeLatencies![0].Of(ChangeMeasure.BlockInterval)!.After!.Value;
+        double interval = PhasesOf(result, ChangeMeasure.BlockInterval).After!.Value;
         Assert.That(result.Samples[0].Runs[0]["schedule-drift"],
             Is.LessThan(-0.03).And.EqualTo(interval / 0.8 - 1).Within(0.02));
     }

@@ -73,7 +73,7 @@ public sealed class MetricTests
     {
         MeasuredData data = FitRun.Read(text);
         Assert.That(FitRun.Ignored(data).Select(one => one.ToString()), Is.EqualTo([reason]));
-        Assert.That((data.Dashboard.Speed, data.Use.Used.Count), Is.EqualTo(((ChainSpeed?)null, 0)));
+        Assert.That((data.Dashboard.Speed, data.Use.Part.Points.Count), Is.EqualTo(((ChainSpeed?)null, 1)));
     }
 
     [Test]

@@ -1,3 +1,4 @@
+using System.Reflection;
 using System.Threading;
 using CsCheck;
 
@@ -53,7 +54,7 @@ public sealed class StormTests
         {
             Epochs = new KnownEpochs(start.Epochs.All.Select(epoch => epoch with
             {
-                Committee = epoch.Committee.WithWeightToCertify(epoch.Committee.TotalWeight / 2 + 1),
+                Committee = WithQuorumOfHalf(epoch.Committee),
             }), isComplete: true),
         })), Is.GreaterThan(0));
 
@@ -134,5 +135,15 @@ public sealed class StormTests
             if (entry.Notice is Notice.Finalized && entry.At >= since)
                 counts[entry.Node.Index] = counts.GetValueOrDefault(entry.Node.Index) + 1;
         }
+    }
+
+    /// <summary>A copy, as the run's oracles must keep the correct quorum.</summary>
+    private static Committee WithQuorumOfHalf(Committee committee)
+    {
+        var copy = (Committee)typeof(object)
+            .GetMethod(nameof(MemberwiseClone), BindingFlags.Instance | BindingFlags.NonPublic)!
+            .Invoke(committee, null)!;
+        typeof(Committee).GetProperty(nameof(Committee.WeightToCertify))!.SetValue(copy, committee.TotalWeight / 2 + 1);
+        return copy;
     }
 }

@@ -11,8 +11,6 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet
     private static readonly KeyNeed NotOverridden =
         new("no set overrides it", "the sets override it", "remove it", _ => false);
 
-    public Scenario Scenario => scenario;
-
     public string Set => set.Name;
 
     public IReadOnlyList<KeyLayer> Layers => layers;

@@ -48,17 +48,9 @@ internal static class MemberRules
     }
 
     /// <summary>The epochs in which the membership may change, including epoch 0.</summary>
-    private static SortedSet<int> Changes(WrittenProtocol protocol)
-    {
-        SortedSet<int> epochs = [0];
-        foreach (WrittenMembership entry in protocol.Members)
-        {
-            epochs.Add(entry.Joins);
-            if (entry.LeavesAfter is { } last) epochs.Add(last + 1);
-        }
-
-        return epochs;
-    }
+    private static SortedSet<int> Changes(WrittenProtocol protocol) =>
+        [0, .. protocol.Members.Select(entry => entry.Joins),
+            .. protocol.Members.Select(entry => entry.LeavesAfter + 1).OfType<int>()];
 
     /// <summary>The fewest nodes of each role that a pipeline works with, and why.</summary>
     public static IReadOnlyList<(Role Role, int Least, string Why)> Needs(PipelineSpec spec) =>

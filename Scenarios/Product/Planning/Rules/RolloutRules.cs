@@ -8,8 +8,6 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Validates releases and rollouts.</summary>
 internal static class RolloutRules
 {
-    private const long Million = 1_000_000;
-
     /// <summary>Rejects releases that are out of order, or that no node can ever need.</summary>
     public static void Releases(PlannedUpgrade plan)
     {
@@ -60,12 +58,8 @@ internal static class RolloutRules
     private static void RefuseLoneOperators(IReadOnlyList<NodeSpec> nodes, WrittenRollout text, Rollout rollout)
     {
         if (!rollout.IsByOperator || text.Of is { IsDrawn: true }) return;
-        HashSet<string> operators = [];
-        foreach (int node in rollout.Nodes.Members)
-        {
-            if (!operators.Add(nodes[node].Operator)) return;
-        }
-
+        IEnumerable<string> operators = rollout.Nodes.Members.ToArray().Select(node => nodes[node].Operator);
+        if (operators.Distinct().Count() < rollout.Nodes.Members.Length) return;
         throw text.ByAt!.Value.Error("each of these nodes has its own operator, so 'by: operator' has no effect; write "
             + "'by: node', or use a node list with operators");
     }
@@ -98,8 +92,7 @@ internal static class RolloutRules
 
     private static string? Problem(Wave wave, Rollout rollout, IReadOnlyList<NodeSpec> nodes)
     {
-        List<NodeSpec> members = [];
-        foreach (int node in rollout.Nodes.Members) members.Add(nodes[node]);
+        List<NodeSpec> members = [.. rollout.Nodes.Members.ToArray().Select(node => nodes[node])];
         if (wave is Wave.OfRole { Role: var role } && !members.Exists(node => node.Role == role))
             return $"this rollout has no {NodesFormat.NameOf(role)} nodes; remove the wave, or change 'of'";
         int largest = members.GroupBy(node => node.Role).Max(group => group.Count());

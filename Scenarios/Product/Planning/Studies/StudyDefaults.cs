@@ -1,4 +1,3 @@
-using FlowSim.Executing;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 
@@ -63,9 +62,6 @@ internal static class StudyDefaults
             yield return $"Defaults that a study changes, with the usual ones in parentheses: "
                 + $"{string.Join(", ", changed)}.";
     }
-
-    public static string LedgerOf(StudyNetwork world) => string.Join(" or ",
-        world.Ledgers.Select(place => place is LedgerPlace.InProcess ? "in-process ledger" : "ledger service"));
 
     private static bool IsWritten(WrittenScenario text, string path) => KeyPath.Values(text.Source!, path).Any()
         || text.Sets.All(set => KeyPath.Values(set.Sections, path).Any());
