@@ -27,7 +27,8 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     {
         string[] shown = sets.Leading();
         ResultBlock[] all = Blocks(choice.OfResults(), shown);
-        ResultBlock[] blocks = all.Any(HasValue) ? [.. all.Where(HasValue)] : [.. all.Take(1)];
+        ResultBlock[] blocks = Array.FindAll(all, block => HasValue(block) && !IsZeroByConstruction(block));
+        if (blocks is []) blocks = [.. all.OrderByDescending(HasValue).Take(1)];
         List<string> notes = [];
         if (blocks.SelectMany(block => block.Rows).Any(HasSurprisingChange)) notes.Add(PairedChange.Definition);
         int omitted = sets.All.Except(shown).Count();
@@ -132,6 +133,10 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     private static bool HasValue(ResultBlock block) => block.Rows.Any(HasValue);
 
     private static bool HasValue(BlockRow row) => row.Value is not BlockRows.Unmeasured;
+
+    /// <summary>Such a block only repeats the plan, and is left to the details.</summary>
+    private static bool IsZeroByConstruction(ResultBlock block) => block.Rows.Where(HasValue)
+        .All(row => (row.Value + row.Interval).EndsWith(DivergenceRows.ZeroMark, StringComparison.Ordinal));
 
     private string Caption(ResultBlock[] blocks)
     {

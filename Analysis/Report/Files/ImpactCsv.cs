@@ -23,8 +23,8 @@ public static class ImpactCsv
         new("median", "The median over runs; empty if no run measured it. A bound is written as `>=12` or `<=12`.",
             row => row.Median is { } median ? new Bounded(median.Value, median.Bound) : (Bounded?)null),
         new("low90", "The lower end of its 90% confidence interval; empty if there is none.",
-            row => Finite(row.Median?.Low)),
-        new("high90", "The upper end.", row => Finite(row.Median?.High)),
+            row => IntervalEstimate.Finite(row.Median?.Low)),
+        new("high90", "The upper end.", row => IntervalEstimate.Finite(row.Median?.High)),
         new("runs", "The runs that are compared.", row => row.Median?.N ?? 0),
         new("runs-left-out", "Runs that were halted, or lack the period.", row => row.LeftOut),
     ];
@@ -69,8 +69,6 @@ public static class ImpactCsv
     private static Line LineOf(ImpactRow row) => new(row.Arm.Scenario, row.Arm.Set, row.Arm.Name, row.Measure,
         row.Estimate.Unit, row.Period, row.Estimate, row.Arm.Impact!.HaltedRuns + row.Arm.Impact.ShortRuns,
         row.Arm.Condition);
-
-    private static double? Finite(double? value) => value is { } known && double.IsFinite(known) ? known : null;
 
     /// <summary>One estimate of one arm.</summary>
     public sealed record ImpactRow(DivergenceArm Arm, string Measure, string Period, Estimate Estimate);

@@ -112,7 +112,7 @@ internal sealed class ArmOverview(ScenarioResult result)
     private KeyNumber Number(StudyArm arm, string shown, Contrast? change, string? which = null)
     {
         string? zero = shown == WindowMetrics.Diverged.Name
-            && ArmTable.ArmOf(result, arm.Set, null)?.Of(result.Divergence!.MainRole)?.ByConstruction is not null
+            && PrintedRates.ArmOf(result, arm.Set, null)?.Of(result.Divergence!.MainRole)?.ByConstruction is not null
                 ? DivergenceRows.ByConstruction
                 : null;
         shown = ExposureFigures.Shown(result, shown);

@@ -14,13 +14,13 @@ internal sealed class BugOverview(ScenarioResult result)
     private string Name(string set) => Series.LabelOf(result, set);
 
     private (int Runs, int Of) Harmed(string set, string condition) => result.IsCancelled(set, condition) ? default
-        : ArmTable.ArmOf(result, set, condition) is { } arm ? (arm.RunsHarmed, arm.Runs) : default;
+        : PrintedRates.ArmOf(result, set, condition) is { } arm ? (arm.RunsHarmed, arm.Runs) : default;
 
     private HeatCell Cell(string set, string condition)
     {
         (int harmed, int runs) = Harmed(set, condition);
         if (runs == 0) return new(null, "-", OverrideText.NotTested, $"{Name(set)} was not tested under {condition}.");
-        Comparison.DivergenceArm arm = ArmTable.ArmOf(result, set, condition)!;
+        Comparison.DivergenceArm arm = PrintedRates.ArmOf(result, set, condition)!;
         string harms = string.Join(", ", ((string?[])
         [
             arm.RunsHalted.Events > 0 ? Strings.Count(arm.RunsHalted.Events, "halt") : null,

@@ -171,7 +171,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
 
         static ChartRow ImpactRow(DivergenceArm arm, MeasureImpact one)
         {
-            int decimals = ImpactText.Decimals(one);
+            int decimals = ImpactText.Decimals(one.Name);
             string change = $"paired {one.Change.ToValueText(decimals, isDifference: true)} {one.Change.Unit}";
             string values = $"{one.Before.ToValueText(decimals)} to {one.After.ToValueText(decimals)}";
             bool isExact = one.Change.Bound is Bound.None;

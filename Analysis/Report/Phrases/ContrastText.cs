@@ -25,16 +25,11 @@ internal static class ContrastText
         Contrast change = AsWorded(contrast);
         return change.Verdict switch
         {
-            Claim.Better => "better",
-            Claim.Worse => "worse",
             Claim.Differs when change.Difference?.Value * change.MeanDifference < 0 => "mixed",
             Claim.Differs => change.MeanDifference > 0 ? "higher" : "lower",
-            Claim.Equivalent => "equivalent",
-            Claim.Identical => "identical",
             Claim.Undecided => OpenWord(change),
             Claim.Incomplete => "censored",
-            Claim.NotMeasured => "not measured",
-            _ => throw new ArgumentOutOfRangeException(nameof(contrast)),
+            var plain => CompareTable.Name(plain),
         };
     }
 
@@ -56,11 +51,6 @@ internal static class ContrastText
         contrast is not null && AsWorded(contrast).Verdict is Claim.Better ? Tone.Good : Tone.Plain;
 
     public static string Called(Contrast contrast) => MetricCatalogue.Named(contrast.Metric).Called;
-
-    /// <summary>A difference as a phrase, such as <c>0.36 s (12%) higher</c>.</summary>
-    public static Prose Change(Contrast contrast) =>
-        (contrast.IsEndless ? "" : Say($"{Amount(contrast)} "))
-        + Say($"{(IsHigher(contrast) ? "higher" : "lower")}{OnAverage(contrast)}");
 
     /// <summary>A difference as a verb phrase, such as <c>raises median finality latency by 0.36 s (12%)</c>.</summary>
     public static Prose Effect(Contrast contrast, bool hasAmount = true) =>

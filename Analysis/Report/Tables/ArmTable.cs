@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
@@ -23,9 +22,6 @@ internal static class ArmTable
 
     /// <summary>The paired difference, for instance <c>-32 pp</c>.</summary>
     public static string Gap(Contrast? contrast) => contrast?.Difference is null ? "" : FigureOf(contrast).Cell.Text;
-
-    public static DivergenceArm? ArmOf(ScenarioResult result, string set, string? condition) =>
-        PrintedRates.ArmOf(result, set, condition);
 
     public static Figure FigureOf(Contrast contrast)
     {

@@ -26,5 +26,5 @@ internal static class BugTable
             : MetricFormatter.Heading(condition);
 
     private static bool HasBug(ScenarioResult result, string condition) =>
-        result.Sets.Any(set => ArmTable.ArmOf(result, set, condition)?.HasBug is true);
+        result.Sets.Any(set => PrintedRates.ArmOf(result, set, condition)?.HasBug is true);
 }

@@ -26,7 +26,7 @@ internal static class DowntimeTable
             columns.Add(($"halts {Where(one)} ({Notation.Written.Text(one.Chance)})",
                 set => result.OverriddenConditions.Any(escape => (escape.Set, escape.Variant) == (set, one.Condition))
                     ? OverrideText.NotTested
-                    : Outages(ArmTable.ArmOf(result, set, one.Condition))));
+                    : Outages(PrintedRates.ArmOf(result, set, one.Condition))));
         }
 
         foreach ((string what, Func<DivergenceArm, int> runs) in ((string, Func<DivergenceArm, int>)[])
@@ -36,9 +36,9 @@ internal static class DowntimeTable
         ])
         {
             foreach (ConditionChance one in chances.Where(one =>
-                result.Sets.Any(set => ArmTable.ArmOf(result, set, one.Condition) is { } arm && runs(arm) > 0)))
+                result.Sets.Any(set => PrintedRates.ArmOf(result, set, one.Condition) is { } arm && runs(arm) > 0)))
             {
-                columns.Add(($"{what} {Where(one)}", set => ArmTable.ArmOf(result, set, one.Condition) is { } arm
+                columns.Add(($"{what} {Where(one)}", set => PrintedRates.ArmOf(result, set, one.Condition) is { } arm
                     ? Invariant($"{runs(arm)}/{arm.Runs}")
                     : "-"));
             }

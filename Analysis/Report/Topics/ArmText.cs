@@ -176,7 +176,8 @@ internal sealed class ArmText(ScenarioResult result)
     /// <summary>The only arm's value of a deciding metric.</summary>
     private Prose AskedValue(string metric)
     {
-        var values = result.Conditions.ToLookup(condition => Value(result, metric, result.Sets[0], condition));
+        ResultCells cells = new(result);
+        var values = result.Conditions.ToLookup(condition => cells.Words(metric, result.Sets[0], condition));
         Prose each = values.Count == 1 && result.Conditions.Count > 1 ? values.First().Key + " under every condition"
             : Joined(values.SelectMany(same => same, (same, name) => same.Key + MetricFormatter.Under(name, result)),
                 "and");
@@ -211,10 +212,6 @@ internal sealed class ArmText(ScenarioResult result)
     }
 
     public static StudyArm ArmOf(ScenarioResult result, string set) => result.Arms.First(arm => arm.Set == set);
-
-    /// <summary>An arm's value with its censoring, for a sentence.</summary>
-    public static Prose Value(ScenarioResult result, string metric, string set, string? condition = null) =>
-        new ResultCells(result).Words(metric, set, condition);
 
     /// <summary>
     /// Whether to report a drawback. For a metric of the upgrade's observation window, the CI of the difference must

@@ -49,13 +49,11 @@ public static class DivergenceAnswer
     internal static Prose Conclusion(DivergenceResult result) =>
         RecoveryText.Answer(result) ?? DivergenceText.Conclusion(result);
 
-    /// <summary>Everything but the conclusion.</summary>
-    internal static Claims Of(DivergenceResult result) =>
-        Evidence(result) with { Details = Details(result) };
-
-    /// <summary>The sentence on divergence, if the conclusion is about downtime.</summary>
-    internal static Prose[] Details(DivergenceResult result) =>
-        RecoveryText.Answer(result) is null ? [] : [DivergenceText.Conclusion(result)];
+    /// <summary>Everything but the conclusion. If that is about downtime, a detail tells the divergence.</summary>
+    private static Claims Of(DivergenceResult result) => Evidence(result) with
+    {
+        Details = [RecoveryText.Answer(result) is null ? null : DivergenceText.Conclusion(result)],
+    };
 
     /// <summary>The rates and their limits, which hold whatever the conclusion.</summary>
     internal static Claims Evidence(DivergenceResult result) => new(Topic.Divergence)

@@ -114,5 +114,5 @@ internal sealed class DowntimeText(ScenarioResult result)
 
     private static bool FailsMore(Decision decision, string set) => decision.FailsMore.Any(one => one.Set == set);
 
-    private Prose Value(string set) => ArmText.Value(result, Metric, set);
+    private Prose Value(string set) => new ResultCells(result).Words(Metric, set);
 }

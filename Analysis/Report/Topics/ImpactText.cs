@@ -133,19 +133,15 @@ internal static class ImpactText
 
     private static string Under(DivergenceArm arm, bool isNamed) => isNamed ? $" under {arm.Name}" : "";
 
-    public static string Label(MeasureImpact one) => Label(one.Name);
-
-    public static string Label(string measure) => measure switch
+    public static string Label(MeasureImpact measure) => measure.Name switch
     {
         RolloutImpact.Finality => "block finalization time",
         RolloutImpact.TransactionFinality => "mean time to finality",
         RolloutImpact.TransactionSeal => "mean time to seal",
-        _ => measure.Replace('-', ' '),
+        _ => measure.Name.Replace('-', ' '),
     };
 
-    public static int Decimals(MeasureImpact one) => Decimals(one.Name);
-
-    private static int Decimals(string measure) => measure is RolloutImpact.SealingLag ? 1 : 3;
+    public static int Decimals(string measure) => measure is RolloutImpact.SealingLag ? 1 : 3;
 
     /// <summary>A set and period that get a sentence.</summary>
     private sealed record Told(SamplePeriods Sample, string Where, Period Period);

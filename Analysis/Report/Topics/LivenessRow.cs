@@ -7,26 +7,9 @@ using static FlowSim.Analysis.Comparison.LivenessValues;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>What happened to finalization in a run, from best to worst.</summary>
-internal enum Finalization : byte
-{
-    Live,
-
-    /// <summary>No stall occurred, but compression may hide one.</summary>
-    NoStallSeen,
-
-    Stalls,
-
-    /// <summary>It waited for late operators.</summary>
-    LosesQuorum,
-}
-
 /// <summary>The runs of one set under one condition, in a study with late operators or a phase.</summary>
 internal sealed record LivenessRow(string Set, Measurement[] Runs)
 {
-    /// <summary>That of its worst run.</summary>
-    public Finalization Finalization => Runs.Max(FinalizationOf);
-
     public Bounded[] Stalls => [.. Runs.Select(StallOf).Where(one => one.Value > 0)];
 
     public bool HasSwitchover => Runs.Any(run => run[WindowMetrics.MissedEpoch.Name] is not null);
@@ -34,8 +17,7 @@ internal sealed record LivenessRow(string Set, Measurement[] Runs)
     public int Missed => Runs.Count(run => run[WindowMetrics.MissedEpoch.Name] > 0);
 
     /// <summary>Whether some run stalled, missed the next epoch or entered epoch fallback mode.</summary>
-    public bool Fails => Finalization >= Finalization.Stalls || Missed > 0
-        || Runs.Any(run => run.Health?.Fallback is not null);
+    public bool Fails => Stalls is not [] || Missed > 0 || Runs.Any(run => run.Health?.Fallback is not null);
 
     /// <summary>The rows of a result; none unless its runs have the metrics of liveness.</summary>
     public static IEnumerable<LivenessRow> Of(ScenarioResult result) =>
@@ -49,9 +31,6 @@ internal sealed record LivenessRow(string Set, Measurement[] Runs)
         .Select(stall => stall.Length.Seconds).Prepend(run.Find(WindowMetrics.FinalizationStall.Name)!.Value)
         .MaxBy(length => length.Value);
 
-    public static Finalization FinalizationOf(Measurement run)
-    {
-        if (StallOf(run).Value > 0) return AwaitsLateQuorum(run) ? Finalization.LosesQuorum : Finalization.Stalls;
-        return MayHideStalls(run) ? Finalization.NoStallSeen : Finalization.Live;
-    }
+    /// <summary>Whether no stall occurred, but compression may hide one.</summary>
+    public static bool MayHaveUnseenStall(Measurement run) => StallOf(run).Value == 0 && MayHideStalls(run);
 }

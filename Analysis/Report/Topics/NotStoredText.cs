@@ -1,4 +1,3 @@
-using System.Text.Json;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
@@ -47,6 +46,5 @@ public static class NotStoredText
     })];
 
     /// <summary>The <c>not-stored</c> cell: the JSON names of the missing data, separated by spaces.</summary>
-    internal static string Cell(IEnumerable<NotStored> gaps) =>
-        string.Join(' ', gaps.Select(gap => JsonNamingPolicy.KebabCaseLower.ConvertName(gap.ToString())));
+    internal static string Cell(IEnumerable<NotStored> gaps) => string.Join(' ', gaps.Select(Strings.NameOf));
 }

@@ -39,7 +39,7 @@ internal sealed class OrderingRiskText(RareCauseResult result)
             Tables = [.. Strategies.Select(Table)],
             Key = Totals(),
             Minor = [.. WithoutGain(screening)],
-            Caveats = Truncation().Select(text => ("period", (Prose?)text)),
+            Caveats = [("period", Truncation)],
             Drawbacks = [.. Drawbacks(first)],
             Notes = [.. Notes(), .. CommonNotes(result), .. first.OtherAssumptions],
         };
@@ -193,15 +193,10 @@ internal sealed class OrderingRiskText(RareCauseResult result)
                     + "it, write 'rare-cause: { event: unsafe-orderings, allocation: by-weight }'.";
         }
 
-        foreach (string note in Truncation()) yield return note;
+        if (Truncation is { } note) yield return note;
     }
 
-    private IEnumerable<string> Truncation()
-    {
-        if (result.IsTruncated)
-        {
-            yield return "The risks leave out what happens outside the window, where nodes can diverge too. Write a "
-                + "longer divergence-window to count it.";
-        }
-    }
+    private string? Truncation => !result.IsTruncated ? null
+        : "The risks leave out what happens outside the window, where nodes can diverge too. Write a "
+            + "longer divergence-window to count it.";
 }

@@ -98,12 +98,11 @@ public static class RareCauseText
         if (risks.Length == 0)
             return $"Nodes diverge even {Where(result, Stratum.WithoutCause)}, under {Joined(anyway, "and")}.";
         string what = $"Risk per upgrade that {Happens(result.Event, result.Role)} and a node diverges: ";
-        Prose each = Prose.Join("; ", risks.Select(risk => Say($"{Qualified(result, risk.Strategy)} {Size(risk)}")));
+        Prose each = Prose.Join("; ",
+            risks.Select(risk => Say($"{Qualified(result, risk.Strategy)} {SizeOf(result, risk)}")));
         string others = anyway.Length == 0 ? ""
             : $"; {Joined(anyway, "and")} diverge{(anyway.Length == 1 ? "s" : "")} anyway";
         return $"{what}{each}{others}.";
-
-        Prose Size(StratumRisk risk) => SizeOf(result, risk);
     }
 
     /// <summary>A strategy's name, marked if flow-go lacks it.</summary>

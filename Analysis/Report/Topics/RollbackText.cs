@@ -22,9 +22,8 @@ internal static class RollbackText
         };
     }
 
-    /// <summary>Null if the arm has no such node.</summary>
-    public static string? Warning(DivergenceArm arm, bool isNamed) => Tally.Of(arm).Runs == 0 ? null
-        : $"Going back to the old image did not repair diverged execution nodes{Under(arm, isNamed)}.";
+    private static string Warning(DivergenceArm arm, bool isNamed) =>
+        $"Going back to the old image did not repair diverged execution nodes{Under(arm, isNamed)}.";
 
     private static string Counts(Tally tally, bool isNamed) =>
         $"The old image does not repair a diverged state{Under(tally.Arm, isNamed)}: "

@@ -217,15 +217,10 @@ internal static class SensitivityStatement
     public static string Verdict(VariantEffect variant) => variant.Verdict switch
     {
         _ when variant.IsUntested => OverrideText.NotTested,
-        Claim.Better => "better",
-        Claim.Worse => "worse",
         Claim.Differs => variant.Estimate?.Value > 0 ? "higher" : "lower",
-        Claim.Equivalent => "equivalent",
-        Claim.Identical => "identical",
         Claim.Undecided => "inconclusive",
         Claim.Incomplete => "censored",
-        Claim.NotMeasured or null => "not measured",
-        var other => throw new InvalidOperationException($"{other} has no text"),
+        var plain => CompareTable.Name(plain ?? Claim.NotMeasured),
     };
 
     private static Prose Named<T>(T[] all, Func<T, Prose> name) => Prose.Join(", ", all.Take(MostNamed).Select(name))

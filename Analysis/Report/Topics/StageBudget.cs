@@ -155,13 +155,12 @@ internal sealed class StageBudget
         if (Differing is not [_, ..] stages) return null;
         Prose[] named = [.. stages.Select(stage =>
             Prose.Say($"\"{stage.Label}\" ({new Figure(Change(stage), Seconds) { IsDifference = true }.Cell})"))];
-        Prose list = named.Length == 1 ? named[0] : Prose.Join(", ", named[..^1]) + " and " + named[^1];
         Figure lacking = Figure.Largest(Compared.Select(set => new Figure(set.LeftOut!.Value, Notation.Rate)));
         Prose? rest = lacking.Value > 0 ? Prose.Say($", leaving out unsealed transactions ({lacking})") : null;
         string sets =
             $"{NameOf(Compared[1])} differs from {NameOf(Compared[0])}{MetricFormatter.Under(Condition, result)}";
         string doubt = IsClear(stages[0]) ? "" : ", which may be chance";
-        return $"In mean time per stage, {sets} most in {list}{doubt}{rest}.";
+        return $"In mean time per stage, {sets} most in {Joined(named, "and")}{doubt}{rest}.";
     }
 
     private SummaryTable Table(IReadOnlyList<SampleBudget> sets)

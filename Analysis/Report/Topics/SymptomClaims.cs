@@ -57,7 +57,7 @@ internal static class SymptomClaims
             .. symptoms.Where(one => one.IsUnderstated).Select(one => one.Run)
                 .OrderByDescending(run => run[WindowMetrics.FinalizationStall.Name]),
             .. LivenessRow.Of(result).SelectMany(row => row.Runs)
-                .Where(run => LivenessRow.FinalizationOf(run) is Finalization.NoStallSeen)
+                .Where(LivenessRow.MayHaveUnseenStall)
                 .OrderByDescending(run => run[WindowMetrics.LateWeight.Name]),
             .. symptoms.Where(one => one.Kind is >= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall)
                 .Select(one => one.Run).Where(RealLengths.MayHideBackOff),
