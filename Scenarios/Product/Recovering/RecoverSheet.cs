@@ -149,15 +149,20 @@ internal sealed class RecoverSheet(RecoverOrder order, BlockRateForecast outlook
     {
         yield return new("Find the members that have unstaked", Who.Governance,
             "Read FlowIDTableStaking.NodeInfo(nodeID: ID).initialWeight for every current member, of every role. The "
-                + "tool does not, and the transaction fails if one has weight 0.", null, "No member has weight 0.",
-            "Add --exclude-node-ids ID for each such member whenever you generate arguments. The others must still "
-                + "fill every role and cluster, and include 62% of the holders of a random beacon key.");
+                + "tool does not, and the transaction fails if one has weight 0. In a staking auction, it first gives "
+                + "weight 0 to those whose next stake is below the minimum, so count them too. Joiners must wait for "
+                + "the epoch after the recovery epoch; tell their operators.", null, "No member has weight 0.",
+            "Add --exclude-node-ids ID for each such member whenever you generate arguments, and tell its operator to "
+                + "keep running until the recovery epoch has begun. Do not submit unless the others fill every "
+                + "cluster, and include two execution nodes, as many verification nodes as check each chunk, and 62% "
+                + "of the holders of a random beacon key.");
         yield return new("Generate the arguments", Who.Governance,
             (order.Counter is null ? $"N is {RecoveryCounter}. " : "") + "FILE and DIR have the configuration and keys "
                 + "of the internal nodes, which must be more than two thirds of each cluster. For an access node "
                 + "without TLS, give --insecure instead of its key.",
             CommandOf(recovery), "The arguments at the top, with members, clusters and keys.",
-            "Do not submit. Write this runbook again from a new snapshot.");
+            "Do not submit. If a cluster lacks internal nodes, exclude partner collection nodes. In any other case, "
+                + "write this runbook again from a new snapshot.");
         yield return new("Check the counter", Who.Governance, "Read FlowEpoch.currentEpochCounter.", null,
             $"It is {CurrentCounter}. Set {Overwrite} to false.",
             $"If it is {RecoveryCounter}, set {Overwrite} to true. With any other value the transaction fails.");
@@ -213,7 +218,8 @@ internal sealed class RecoverSheet(RecoverOrder order, BlockRateForecast outlook
                     NodeScripts.State, $"Epoch phase 'fallback' and final view {Plain(extended.FinalView)}.",
                     "If the final view is higher, write this runbook again from a new snapshot."),
                 new("Generate new arguments", Who.Governance,
-                    $"Then check the counter, and submit before view {Number(extended.LastToSubmit)}, "
+                    "First look for unstaked members once more. "
+                        + $"Then check the counter, and submit before view {Number(extended.LastToSubmit)}, "
                         + $"{When(extended.LastToSubmit)}. For the timing config, use {TimingOf(later)}.",
                     CommandOf(later), ArgumentsOf(later), "Do not submit. Write this runbook again."),
             ],
@@ -233,7 +239,8 @@ internal sealed class RecoverSheet(RecoverOrder order, BlockRateForecast outlook
             new("Confirm the rejection", Who.Coordinator, "Nodes log why they rejected EpochRecover, as a warning.",
                 NodeScripts.State, "HEALTHY, with epoch phase 'fallback'.",
                 "Do not retry. Overwriting a recovery that succeeded makes the contract disagree with the nodes."),
-            new("Retry", Who.Governance, "Generate all arguments again, as for a missed deadline if the final view is "
+            new("Retry", Who.Governance, "Look for unstaked members once more. Generate all arguments again, as for a "
+                    + "missed deadline if the final view is "
                     + $"no longer {Plain(at.FinalView)}. Keep recoveryEpochCounter at {RecoveryCounter}, and set "
                     + $"{Overwrite} to true (--unsafe-overwrite-epoch-data). Submit, and check a node after the seal.",
                 NodeScripts.State, "Epoch phase 'committed'.", "Repeat these two steps."),

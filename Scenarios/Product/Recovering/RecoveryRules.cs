@@ -45,6 +45,8 @@ internal static class RecoveryRules
         if (snapshot.Members.Count == 0) return [];
         List<string> problems = [.. NeededRoles.Where(role => snapshot.Active(role) == 0)
             .Select(role => $"no {NodesFormat.NameOf(role)} node is left")];
+        if (snapshot.Active(Role.Execution) == 1)
+            problems.Add("one execution node is left, and a seal needs receipts from two");
         int collectors = snapshot.Active(Role.Collection);
         if (collectors > 0 && snapshot.Clusters is { } clusters && collectors < clusters)
             problems.Add(FormattableString.Invariant($"{clusters} clusters cannot be formed from {collectors} nodes"));

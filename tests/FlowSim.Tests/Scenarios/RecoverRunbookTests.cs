@@ -158,7 +158,7 @@ public sealed class RecoverRunbookTests
         string text = Runbook(files, OrderOf(files, SomeSnapshot.Small with { Ejected = ["1a1"] })).Text;
         Assert.That(text, Does.Contain("Keep recoveryEpochCounter at 201, and set unsafeAllowOverwrite to true")
             .And.Contain("efm-recover-tx-args").And.Contain("Add --exclude-node-ids ID for each such member")
-            .And.Contain("more than two thirds of each cluster")
+            .And.Contain("more than two thirds of each cluster").And.Contain("keep running until the recovery epoch")
             .And.Contain("Expect: recoveryEpochCounter 201, startView 7561600")
             .And.Contain("members 1 collection, 3 consensus"));
         Assert.That(File.ReadAllText(files.PathOf("results/recover/recover.md")), Does.Contain("no quorum"));
@@ -187,6 +187,7 @@ public sealed class RecoverRunbookTests
 
     [TestCase("1a1 1a2", null)]
     [TestCase("1a1 1a2 1a3", "1 of the 4 holders of a random beacon key are left, and 2 are required")]
+    [TestCase("2a1", "one execution node is left, and a seal needs receipts from two")]
     [TestCase("2a1 2a2", "no execution node is left")]
     public void Members_that_nodes_would_reject_are_reported(string ejected, string? problem) => Assert.That(
         RecoveryRules.MemberProblems(SnapshotReader.Read(
