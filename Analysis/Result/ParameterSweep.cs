@@ -7,11 +7,10 @@ namespace FlowSim.Analysis.Result;
 /// <param name="Sets">The swept sets, the lowest value first.</param>
 internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
 {
-    /// <summary>The neighbouring sets that meet the limits, ordered towards a value that breaks one. Empty if no value
-    /// breaks a limit, or none meets them.</summary>
+    /// <summary>The neighbouring sets that meet the limits, ordered towards any value that breaks one.</summary>
     public IReadOnlyList<string> Range { get; private init; } = [];
 
-    /// <summary>The ends of the range beyond which a set is ruled out.</summary>
+    /// <summary>The ends of the range towards a broken limit; without one, those that are not the baseline.</summary>
     public IReadOnlyList<string> Thresholds { get; private init; } = [];
 
     /// <summary>What the thresholds cost.</summary>
@@ -28,12 +27,15 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
 
         IEnumerable<string> swept = result.Sets.Where(set => result.LevelsOf(set).Any());
         ParameterSweep sweep = new(levels[0].Factor, [.. swept.OrderBy(set => result.LevelsOf(set).First().Number)]);
-        if (result.Decision is not { } decision || !swept.Any(BreaksLimit)) return result with { Sweep = sweep };
+        if (result.Decision is not { } decision || result.Limits.Count == 0) return result with { Sweep = sweep };
 
         sweep = sweep.WithRange(decision, result.Sets[0]);
         IReadOnlyList<JudgedThere> worlds = judged.WithDefaultMetric().Worlds;
         Drawback[] costs = [.. sweep.Thresholds.SelectMany(set => CostsOf(set, sweep.ReferenceFor(set, result)))];
-        return result with { Sweep = sweep with { Costs = costs }, Drawbacks = [.. result.Drawbacks.Union(costs)] };
+        result = result with { Sweep = sweep with { Costs = costs } };
+
+        // The stored drawbacks are those of the leaders, and of the last value before a broken limit.
+        return swept.Any(BreaksLimit) ? result with { Drawbacks = [.. result.Drawbacks.Union(costs)] } : result;
 
         bool BreaksLimit(string set) => decision.PlaceOf(set).Place >= SetPlace.BreaksLimit
             && result.Limits.Any(limit => limit.Set == set && limit.State is not LimitState.Met);
@@ -68,10 +70,12 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
         string[] rising = [.. below.TakeWhile(meeting.Contains).Reverse(), start, .. above.TakeWhile(meeting.Contains)];
         (string End, string? Beyond)[] sides = [(rising[0], FirstRuledOut(below)), (rising[^1], FirstRuledOut(above))];
         bool isFalling = sides[1].Beyond is null;
+        bool isOpen = sides.All(side => side.Beyond is null);
         return this with
         {
             Range = isFalling ? [.. Enumerable.Reverse(rising)] : rising,
-            Thresholds = [.. sides.Where(side => side.Beyond is not null).Select(side => side.End).Distinct()],
+            Thresholds = [.. sides.Where(side => isOpen ? side.End != baseline : side.Beyond is not null)
+                .Select(side => side.End).Distinct()],
         };
 
         string? FirstRuledOut(string[] outwards) =>

@@ -28,6 +28,8 @@ internal static class NextSteps
         }
         else if (outcomes is not null)
         {
+            if (result is { Samples: [_], IsDisturbed: false } && result.Premises.Any(one => one.Label is "faults"))
+                yield return new("compare", "move the fault into a condition, to see the runs without it");
             if (outcomes.Differing is { } metric)
                 yield return new("verdict", $"write 'decides: [{metric}]' in the scenario");
         }

@@ -132,7 +132,10 @@ public static class FindingCatalogue
             + "returned](../divergence.md#nodes-that-are-due-back), and `value` is the `duration` in seconds that "
             + "observes them. With `action-too-late`, a governance transaction was not yet sealed, a live change had "
             + "not reached all its nodes, or a fault began after a study's window.")
-        { KindOf = UnfinishedFindings.LeadOf, HasDetail = false, Remarks = UnfinishedFindings.Remedies },
+        {
+            Rank = OutcomeRank.LostNodes, IsRetold = one => !UnfinishedFindings.AwaitsNodes(one),
+            KindOf = UnfinishedFindings.LeadOf, HasDetail = false, Remarks = UnfinishedFindings.Remedies,
+        },
         new("not-robust", null, Warning, ProblemFindings.Reversals, text => text.Each(),
             "Changing a [model assumption](../compare-parameters.md#test-the-assumptions) reverses, or may reverse, "
             + "a verdict."),
@@ -220,10 +223,10 @@ public static class FindingCatalogue
         { Rank = OutcomeRank.LostNodes, Absence = "no node was left behind" },
         new(BeaconKeyFindings.Code, "Nodes had no beacon key", Warning, BeaconKeyFindings.Of, BeaconKeyFindings.Say,
             "A DKG succeeded, but left consensus nodes without a random beacon key. With flow-go's default flags, they "
-            + "cannot restart in the epoch that follows. `value` is their largest share.")
+            + "cannot start in the epoch that follows. `value` is their largest share.")
         {
             Rank = OutcomeRank.LostNodes, Mention = Mention.IfGravest,
-            Remarks = _ => ["With flow-go's default flags, a node without a beacon key cannot restart."],
+            Remarks = _ => ["With flow-go's default flags, a node without a beacon key cannot start."],
         },
         new("unplanned-change", "The rules changed unplanned", Warning, UpgradeFindings.UnplannedChanges,
             text => text.InRuns("The rules changed at an unplanned height"),

@@ -1,6 +1,8 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
@@ -17,7 +19,8 @@ internal static class LossFindings
     /// <summary>Compression shortens the pauses in which transactions expire. In a stall that outlasts the run, their
     /// fate is still open.</summary>
     public static bool WouldShow(Measurement run) => run is { Health.Fates.Submitted: > 0, Clock: null }
-        && !RunStalls.Outages(run).Any(stall => stall.IsOpen);
+        && !RunStalls.Outages(run).Any(stall => stall.IsOpen)
+        && run.Find(LossMetrics.Lost.Name) is not { Bound: Bound.AtLeast };
 
     /// <summary>Whether the count of losses says all about unsealed transactions.</summary>
     public static bool HasNoLateSeals(Occurrence one) => one.Runs.All(run =>

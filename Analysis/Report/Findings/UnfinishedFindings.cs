@@ -35,9 +35,11 @@ internal static class UnfinishedFindings
     /// <summary>Whether the end of the runs censors how many nodes diverge.</summary>
     public static bool Censors(ScenarioResult result) => result.Problems.Any(problem => problem.Censors);
 
+    public static bool AwaitsNodes(Occurrence one) => Is(one, ProblemKind.NodesDueBack);
+
     public static string LeadOf(Occurrence one)
     {
-        if (Is(one, ProblemKind.NodesDueBack)) return "Nodes were still offline, loading or catching up at the end";
+        if (AwaitsNodes(one)) return "Nodes were still offline, loading or catching up at the end";
         return Is(one, ProblemKind.ActionTooLate) ? "An action came too late" : "The simulation ended too early";
     }
 

@@ -41,7 +41,8 @@ internal sealed class Achievements(ScenarioResult result)
     [
         .. result.Samples.Where(sample => sample.Runs.All(run => KeepsItsClock(run) && HasEndedStall(run)))
             .Select(sample => TypicalTime.Read(sample, PeriodMetrics.RecoveryLength.Name))
-            .OfType<TypicalTime>().Where(one => one.Median.Value > RunStalls.ShortestTold.TotalSeconds),
+            .OfType<TypicalTime>()
+            .Where(one => one.Median.Bound is Bound.None && one.Median.Value > RunStalls.ShortestTold.TotalSeconds),
     ];
 
     /// <summary>The runs that ended before their rollout, although nothing held that up.</summary>
@@ -61,7 +62,7 @@ internal sealed class Achievements(ScenarioResult result)
         (string What, Func<ScopedRuns, Measurement, bool> IsIn)[] goals =
         [
             ("the upgrade activated", (sample, run) => Activations is [] && Activates(sample, run)),
-            ("every rollout finished", (_, run) => FinishesRollouts(run)),
+            ("every rollout finished", (sample, run) => FinishesRollouts(run) && !AwaitsNodes(sample)),
             (NextEpochs, (_, run) => Switchovers(run) > 0),
         ];
         List<string> everywhere = [];
@@ -94,7 +95,8 @@ internal sealed class Achievements(ScenarioResult result)
 
     private static int Switchovers(Measurement run) => (int)(run[EpochMetrics.Switchovers.Name] ?? 0);
 
-    private static bool HasEndedStall(Measurement run) => RunStalls.Longest(run, isPlanned: false) is { IsOpen: false };
+    private static bool HasEndedStall(Measurement run) => RunStalls.Longest(run, isPlanned: false) is { IsOpen: false }
+        && run.Periods?.Disturbances is [.., { IsTemporary: true }];
 
     private static bool KeepsItsClock(Measurement run) => run.Clock is null && !CensoredValues.EndsHalted(run);
 
@@ -109,6 +111,9 @@ internal sealed class Achievements(ScenarioResult result)
 
     private static Bounded? ActivationTime(Measurement run) =>
         RunClock.RealTime(run, run.Upgrade!.Changes[^1].PassedAt!.Value).TotalSeconds;
+
+    private bool AwaitsNodes(ScopedRuns sample) => result.Problems.Any(one =>
+        one.Kind is ProblemKind.NodesDueBack && (one.Set, one.Condition) == (sample.Scope.Set, sample.Scope.Condition));
 
     /// <summary>If nodes switch at their own times, the rules change without an activation.</summary>
     private bool Activates(ScopedRuns sample, Measurement run) =>

@@ -3,6 +3,7 @@ using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.Prose;
 using static FlowSim.Analysis.Report.Strings;
 
@@ -23,15 +24,20 @@ internal static class OtherOutcomes
         Rule("The next epoch did not start", result => InRuns(result, MissesEpoch)) with
         { Rank = OutcomeRank.FailedPlan };
 
-    public static readonly FindingRule Stall = OfStalls("Longest stall", "stalled", isPlanned: false) with
-    {
-        Reason = some => CauseText.InGeneral(some[0].Longest!.Cause),
-        Ending = EndOfStall,
-        Absence = "nothing stalled",
-    };
+    public static readonly FindingRule Stall =
+        OfStalls("Longest stall", "stalled", run => RunStalls.Longest(run, isPlanned: false)) with
+        { Absence = "nothing stalled" };
 
-    public static readonly FindingRule Pause = OfStalls("Longest planned pause", "paused", isPlanned: true) with
-    { Reason = some => some[0].Longest!.IsAtBoundary ? ", as planned at the activation" : ", as planned" };
+    /// <summary>The longest stall would hide one of another stage that has its own cause.</summary>
+    public static readonly FindingRule OtherStall = OfStalls("Longest other stall", "stalled", LongestOfOtherStage);
+
+    public static readonly FindingRule Pause =
+        OfStalls("Longest planned pause", "paused", run => RunStalls.Longest(run, isPlanned: true)) with
+        {
+            Reason = some => some[0].Longest!.IsAtBoundary ? ", as planned at the activation" : ", as planned",
+            Ending = null,
+            CanShow = run => run.Disruptions is not null,
+        };
 
     public static readonly FindingRule FailedScripts = Rule("Scripts failed", DetectFailedScripts) with
     {
@@ -45,7 +51,8 @@ internal static class OtherOutcomes
         CanShow = run => run[FailedScriptCount] is not null && run.Clock is null,
     };
 
-    public static readonly IReadOnlyList<FindingRule> All = [HeldRollout, MissedEpoch, Stall, Pause, FailedScripts];
+    public static readonly IReadOnlyList<FindingRule> All =
+        [HeldRollout, MissedEpoch, Stall, OtherStall, Pause, FailedScripts];
 
     private static string FailedScriptCount => DivergenceMetrics.ScriptsRefused.Name;
 
@@ -69,19 +76,29 @@ internal static class OtherOutcomes
     private static IEnumerable<Occurrence> DetectFailedScripts(ScenarioResult result) =>
         InRuns(result, run => run[FailedScriptCount] > 0).Select(one => one with
         {
-            Size = Figure.Largest(one.Runs.Select(run => new Figure(run[FailedScriptCount]!.Value, Notation.Count))),
+            // Compression shortens the outages in which clients send their scripts.
+            Size = Figure.Largest(one.Runs.Select(run => new Figure(
+                run[FailedScriptCount]!.Value, Notation.Count, run.Clock is null ? Bound.None : Bound.AtLeast))),
         });
 
-    private static FindingRule OfStalls(string label, string verb, bool isPlanned) =>
-        Rule(label, result => DetectStalls(result, isPlanned)) with
+    private static FindingRule OfStalls(string label, string verb, Func<Measurement, RunStall?> stallOf) =>
+        Rule(label, result => DetectStalls(result, stallOf)) with
         {
             Rank = OutcomeRank.Stall,
             Size = new OutcomeSize(null, "for "),
             KindOf = one => NameOf(one.Longest!.Stage),
             Clause = some => Joined(some.Select(one => NameOf(one.Longest!.Stage)).Distinct(), "or")
                 + Say($" {verb} for {LargestOf(some)}"),
-            CanShow = run => run.Disruptions is not null && (isPlanned || !RealLengths.MayHideBackOff(run)),
+            Reason = some => CauseText.InGeneral(some[0].Longest!.Cause),
+            Ending = EndOfStall,
+            CanShow = run => run.Disruptions is not null && !RealLengths.MayHideBackOff(run),
         };
+
+    private static RunStall? LongestOfOtherStage(Measurement run)
+    {
+        RunStall[] all = [.. RunStalls.Told(run, isPlanned: false).OrderByDescending(one => one.Length.Seconds.Value)];
+        return Array.Find(all, one => one.Stage != all[0].Stage && one.Cause?.Cause != all[0].Cause?.Cause);
+    }
 
     /// <summary>That a short stall ended goes without saying.</summary>
     private static string EndOfStall(Occurrence[] some)
@@ -93,9 +110,9 @@ internal static class OtherOutcomes
         return longest.IsOutage ? ", and then resumed" : "";
     }
 
-    private static IEnumerable<Occurrence> DetectStalls(ScenarioResult result, bool isPlanned) =>
-        from one in InRuns(result, run => RunStalls.Longest(run, isPlanned) is not null)
-        let stalls = one.Runs.Select(run => RunStalls.Longest(run, isPlanned)!).ToArray()
+    private static IEnumerable<Occurrence> DetectStalls(ScenarioResult result, Func<Measurement, RunStall?> stallOf) =>
+        from one in InRuns(result, run => stallOf(run) is not null)
+        let stalls = one.Runs.Select(run => stallOf(run)!).ToArray()
         select one with
         {
             Longest = stalls.MaxBy(stall => stall.Length.Seconds.Value),

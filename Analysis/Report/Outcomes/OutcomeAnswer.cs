@@ -187,7 +187,7 @@ internal sealed class OutcomeAnswer
         Diagnostic[] stalls = [.. Untold.Where(one => one.Rule.Rank is OutcomeRank.Stall)
             .OrderByDescending(outcome => outcome.Occurrences.Max(one => one.Size?.Value))];
         foreach (Prose sentence in stalls.SelectMany(sentences.Tell)) yield return (OfChain, sentence);
-        if (stalls is not [])
+        if (stalls is not [] && Leading?.Kinds[0].Rule.Rank is not OutcomeRank.Stall)
             yield return (OfChain, Spared(OtherOutcomes.Stall.Absence, OtherOutcomes.Stall, OtherOutcomes.Pause));
         foreach (Diagnostic loss in Untold.Where(one => one.Rule.Rank is OutcomeRank.Losses))
         {
@@ -230,7 +230,7 @@ internal sealed class OutcomeAnswer
             AbsenceOf(rule => rule.Rank is OutcomeRank.Stall) ?? AbsenceOf(rule => rule.Rank is OutcomeRank.Halt),
             .. outcomes.Escalations().Select(rule => rule.Absence),
             NoDivergence(), AbsenceOf(rule => rule.Rank is OutcomeRank.LostNodes),
-            AbsenceOf(rule => rule.Code is LossFindings.Code),
+            AbsenceOf(rule => rule is { Code: LossFindings.Code } or { Symptom: SymptomKind.UnsealedTransactions }),
         ];
         string[] known = [.. facts.OfType<string>()];
         return known is [] ? null : $"{MetricFormatter.Capitalized(Listed(known))}.";

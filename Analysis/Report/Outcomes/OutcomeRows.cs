@@ -87,7 +87,7 @@ internal sealed class OutcomeRows(Outcomes outcomes)
     {
         bool hasHalt = outcomes.All.Any(one => one.Rule.Rank is OutcomeRank.Halt);
         (string label, string aside) =
-            (outcome.Rule.Label!, hasHalt && outcome.Rule == OtherOutcomes.Stall ? ", apart from halts" : "");
+            (outcome.Rule.Label!, hasHalt && outcome.Rule != OtherOutcomes.Pause ? ", apart from halts" : "");
         return outcome.Occurrences.Select(outcome.Rule.KindOf).Distinct().ToArray() is [var stage]
             ? OfSizes($"{label} of {stage}{aside}", outcome, _ => "")
             : OfSizes(label + aside, outcome, one => $" ({outcome.Rule.KindOf(one)})");

@@ -41,7 +41,7 @@ internal sealed class Outcomes
     /// </summary>
     public Diagnostic? FirstDifference => Told.FirstOrDefault(outcome => outcome.Occurrences
         .GroupBy(one => Result.AsSampled(one.Scope).Condition).Any(sets =>
-            sets.DistinctBy(one => one.Scope.Set).Count() < Result.Sets.Count || BySize(sets).Count > 1));
+            sets.DistinctBy(one => one.Scope.Set).Count() < Result.Sets.Count || DiffersInSize(outcome.Rule, sets)));
 
     /// <summary>Groups occurrences whose sizes are about equal, the largest first. Those without one stay together.
     /// </summary>
@@ -78,6 +78,11 @@ internal sealed class Outcomes
         where rule.IsAtStake is { } isAtStake && Result.Samples.Any(sample => sample.Runs.Any(isAtStake))
         where All.All(one => one.Rule != rule) && Result.Samples.All(sample => sample.Runs.All(rule.CanShow))
         select rule;
+
+    /// <summary>Counts of lost transactions vary much more by chance than lengths do.</summary>
+    private static bool DiffersInSize(FindingRule rule, IEnumerable<Occurrence> sets) => rule.Rank is OutcomeRank.Losses
+        ? sets.Max(one => one.Size?.Value) > 2 * sets.Min(one => one.Size?.Value)
+        : BySize(sets).Count > 1;
 
     /// <summary>A run's story may tell a symptom that its set does not count, because other runs make up for it.
     /// </summary>

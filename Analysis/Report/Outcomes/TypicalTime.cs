@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.Prose;
@@ -13,8 +14,13 @@ internal sealed record TypicalTime(ScopedRuns Sample, string Metric, Figure Medi
     /// <summary>With few seeds, chance sets the ranges of closer times apart.</summary>
     private const double LeastFactor = 1.1;
 
+    /// <summary>Chance sets the p99 of a short period much further apart.</summary>
+    private const double NoisyFactor = 2;
+
     /// <summary>About the equivalence margin of a latency, as a share.</summary>
     private const double LeastPairedChange = 0.02;
+
+    private bool IsNoisy => BySeed.Count < Statistics.Median.Fewest && PeriodMetrics.Find(Metric) is { Level: > 0.5 };
 
     /// <summary>Null unless at least half of the runs have a value.</summary>
     public static TypicalTime? Read(ScopedRuns sample, string metric, Func<Measurement, Bounded?>? valueOf = null)
@@ -38,7 +44,9 @@ internal sealed record TypicalTime(ScopedRuns Sample, string Metric, Figure Medi
     {
         // The true value of a lower bound may be any longer one.
         if (other.Median.Bound is not Bound.None || Median.Value <= other.Median.Value) return false;
-        if (!IsNear(other) && BySeed.Values.Min() > other.BySeed.Values.Max()) return true;
+        bool isFar =
+            IsNoisy && other.Sample != Sample ? Median.Value > NoisyFactor * other.Median.Value : !IsNear(other);
+        if (isFar && BySeed.Values.Min() > other.BySeed.Values.Max()) return true;
         double[] changes =
             [.. BySeed.Keys.Intersect(other.BySeed.Keys).Select(seed => BySeed[seed] - other.BySeed[seed])];
         return Statistics.Median.Of(changes, "s") is { HasInterval: true, Low: var least }

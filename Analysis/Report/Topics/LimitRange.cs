@@ -33,7 +33,8 @@ internal sealed class LimitRange(ScenarioResult result)
     /// <summary>Lines with the same verdicts share their sentences.</summary>
     public string Text()
     {
-        string subject = HasSeveral ? "The limits" : $"The limit on {Called(Binding)}";
+        string subject = HasSeveral ? "The limits" : $"The limit on {Called(Binding)}"
+            + PeriodText.OverWholeRun(result, Binding.Metric, Binding.Condition);
         string key = new LevelNames(result).Key;
         var alike = Lines.GroupBy(line => string.Join("; ", Clauses(line.Points, key: null))).ToArray();
         if (alike.Length > 1)

@@ -15,18 +15,20 @@ internal static class LoadText
     public static Claims? Of(ScenarioResult result)
     {
         if (!result.Samples.SelectMany(one => one.Runs).Any(DependsOnCapacity)) return null;
+        Prose? conclusion = Conclusion(result);
         return new Claims(Topic.Load)
         {
-            Conclusion = Conclusion(result),
+            Conclusion = Leads(result) ? conclusion : null,
+            Details = [conclusion is null || Leads(result) ? null : Say($"Base case: {conclusion}")],
             Caveats =
                 [("capacity", "Capacities follow from assumed processing times; put measured ones under "
                     + "'processing'.")],
         };
     }
 
-    /// <summary>Whether the load is the question: the file names no metric, and no two sets have the same peak rate.
-    /// </summary>
-    public static bool Leads(ScenarioResult result) => Conclusion(result) is not null;
+    /// <summary>Whether the load is the question: the file names no metric and no condition, and no two sets have the
+    /// same peak rate.</summary>
+    public static bool Leads(ScenarioResult result) => result.Conditions.Count <= 1 && Conclusion(result) is not null;
 
     /// <summary>A sentence on the peak lag, the recovery and the losses; null if no lag was measured.</summary>
     public static Prose? Outcome(Func<MetricDefinition, Bounded?> valueOf)

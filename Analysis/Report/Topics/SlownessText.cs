@@ -10,11 +10,16 @@ internal static class SlownessText
     public const string Sentence = "A lower finality latency on a slower network is no gain: leaders fill their blocks "
         + "later, and the way from and to the client is not counted.";
 
-    public static Claims? Of(ScenarioResult result) => !IsInAnswer(result) ? null
-        : new(result.Curve is null ? Topic.Study : Topic.Sweep) { MayLead = false, Details = [Sentence] };
+    public static Claims? Of(ScenarioResult result)
+    {
+        if (!ExplainsShownMetric(result)) return null;
+        Claims claims = new(result.Curve is null ? Topic.Study : Topic.Sweep) { MayLead = false };
+        return IsInAnswer(result) ? claims with { Details = [Sentence] } : claims with { Explanations = [Sentence] };
+    }
 
+    /// <summary>An Answer of outcomes gives the clients' waits instead of that latency.</summary>
     public static bool IsInAnswer(ScenarioResult result) =>
-        result.LoweredBySlowness is not [] && ShownMetrics.Asked(result).Intersect(result.LoweredBySlowness).Any();
+        ExplainsShownMetric(result) && !OutcomeAnswer.Applies(result);
 
     /// <summary>The note under Results; null for none.</summary>
     public static string? Note(ScenarioResult result)
@@ -22,4 +27,7 @@ internal static class SlownessText
         if (result.Causes is [] || IsInAnswer(result)) return null;
         return ShownMetrics.Asked(result).Any(SlowerNetworks.CanLower) ? Sentence : null;
     }
+
+    private static bool ExplainsShownMetric(ScenarioResult result) =>
+        result.LoweredBySlowness is not [] && ShownMetrics.Asked(result).Intersect(result.LoweredBySlowness).Any();
 }

@@ -43,7 +43,8 @@ internal sealed class UnjudgedLevels(ScenarioResult result)
         }
 
         bool isOpen = result.Limits.Any(one => one.State is LimitState.Unconfirmed);
-        return Troubled.Count > 0 || isOpen ? null : $"No level had a problem {InSimulatedTime()}.";
+        if (Troubled.Count > 0 || isOpen || OutcomeAnswer.Applies(result)) return null;
+        return $"No level had a problem {InSimulatedTime()}.";
     }
 
     /// <summary>For instance <c>in 10 runs of 6 min</c>. Longer runs may show problems that these do not.</summary>

@@ -139,7 +139,7 @@ public sealed partial class EveryFindingTests
             Samples = Triggers["outage"]().Samples,
         };
         Assert.That(CodesIn(Short(result)), Is.EqualTo(
-            ["incorrect-seal", "halt", "epoch-fallback", "plan-deviation", "stuck-nodes", "outage", "early-end"]));
+            ["incorrect-seal", "halt", "epoch-fallback", "plan-deviation", "stuck-nodes", "early-end", "outage"]));
     }
 
     [Test]
