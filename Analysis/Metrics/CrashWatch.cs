@@ -25,8 +25,10 @@ internal sealed class CrashWatch(RunSpec spec)
 
     public void On(int node, Notice notice)
     {
-        if (notice is Notice.Ending { Cause: StopCause.Failure })
-            counts[(node, causes[node])] = counts.GetValueOrDefault((node, causes[node])) + 1;
+        // Only a run with operators reports endings, but a node without a beacon key exits in any run.
+        if (notice is Notice.BeaconKeyMissing) Count(node, CrashCause.NoBeaconKey);
+        if (notice is Notice.Ending { Cause: StopCause.Failure } && causes[node] is not CrashCause.NoBeaconKey)
+            Count(node, causes[node]);
         causes[node] = notice switch
         {
             Notice.Started => CrashCause.OtherError,
@@ -38,4 +40,7 @@ internal sealed class CrashWatch(RunSpec spec)
             _ => causes[node],
         };
     }
+
+    private void Count(int node, CrashCause? cause) =>
+        counts[(node, cause)] = counts.GetValueOrDefault((node, cause)) + 1;
 }

@@ -76,8 +76,9 @@ internal sealed class Achievements(ScenarioResult result)
         }
 
         if (everywhere is not []) yield return $"{MetricFormatter.Capitalized(Strings.Listed(everywhere))}.";
-        if (Unfinished is [_, ..] cut)
-            yield return $"The run ended before the rollout did{where.In(ProblemRows.Counts(result, cut), false)}.";
+        if (Unfinished is not [_, ..] cut) yield break;
+        yield return $"The run ended before the rollout did{where.In(ProblemRows.Counts(result, cut), false)}, "
+            + "so nodes may yet diverge.";
     }
 
     private string NextEpochs => result.Samples.SelectMany(sample => sample.Runs).Select(Switchovers)
@@ -93,7 +94,11 @@ internal sealed class Achievements(ScenarioResult result)
         return Join(", and ", values.Select(value => word is "" ? value : Say($"{word} {value}")));
     }
 
-    private static int Switchovers(Measurement run) => (int)(run[EpochMetrics.Switchovers.Name] ?? 0);
+    /// <summary>One that precedes a rollout says nothing about the new software.</summary>
+    private static int Switchovers(Measurement run) =>
+        Rollouts(run).FirstOrDefault() is { } rollout && run.Divergence is { } upgrade
+            ? upgrade.Switchovers.Count(time => time > rollout.From)
+            : (int)(run[EpochMetrics.Switchovers.Name] ?? 0);
 
     private static bool HasEndedStall(Measurement run) => RunStalls.Longest(run, isPlanned: false) is { IsOpen: false }
         && run.Periods?.Disturbances is [.., { IsTemporary: true }];
@@ -104,10 +109,11 @@ internal sealed class Achievements(ScenarioResult result)
         (run.Periods?.Disturbances ?? []).Where(one => one.Kind is DisturbanceKind.Rollout);
 
     private static bool IsHeldUp(Measurement run) =>
-        run.HeldRollouts is not [] || run[SkippedActions.Count.Name] > 0 || Harm.CalledOff.IsIn(run);
+        run.HeldRollouts is not [] || Harm.CalledOff.IsIn(run);
 
     private static bool FinishesRollouts(Measurement run) =>
-        Rollouts(run).Any() && Rollouts(run).All(rollout => rollout.Until <= run.Periods!.End) && !IsHeldUp(run);
+        Rollouts(run).Any() && Rollouts(run).All(rollout => rollout.Until <= run.Periods!.End) && !IsHeldUp(run)
+        && run[SkippedActions.Count.Name] is not > 0;
 
     private static Bounded? ActivationTime(Measurement run) =>
         RunClock.RealTime(run, run.Upgrade!.Changes[^1].PassedAt!.Value).TotalSeconds;

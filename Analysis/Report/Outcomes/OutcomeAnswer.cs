@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.Strings;
@@ -197,7 +198,7 @@ internal sealed class OutcomeAnswer
 
         if (OpensWithTimes && plan.Activations is []) yield break;
         IEnumerable<Prose> finality = WaitQuantile.OfFinality(outcomes).SelectMany(one => one.Sentences(sentences));
-        foreach (Prose sentence in finality.Concat(WaitSentences())) yield return (Topic.Study, sentence);
+        foreach (Prose sentence in WaitSentences().Concat(finality)) yield return (Topic.Study, sentence);
     }
 
     /// <summary>The tail shows a disturbance best, unless it falls on lost transactions. Without one, the median counts

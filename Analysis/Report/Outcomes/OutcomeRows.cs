@@ -39,7 +39,7 @@ internal sealed class OutcomeRows(Outcomes outcomes)
             .SelectMany(one => hasWaits ? WithoutRetoldSize(one) : OfOutcome(one));
         if (!hasWaits) return [.. rows];
         Achievements plan = new(result);
-        IEnumerable<OutcomeRow> times = WaitQuantile.OfFinality(outcomes).Concat(WaitQuantile.Find(result))
+        IEnumerable<OutcomeRow> times = WaitQuantile.Find(result).Concat(WaitQuantile.OfFinality(outcomes))
             .SelectMany(OfWaits)
             .Append(OfTimes("Time of the activation", plan.Activations))
             .Append(OfTimes("Return to the epoch's schedule", plan.Recoveries))

@@ -87,9 +87,9 @@ public sealed class CommitteeSizeTests
 
     [Test]
     [Long]
-    public void Without_limits_the_answer_gives_the_metric_by_size() => Assert.That(
+    public void Without_limits_sizes_that_fare_alike_share_a_wait() => Assert.That(
         Simulate.Yaml(Sizes.Replace("1..5", "[1]")).Scenarios.Single().Answer,
-        Does.Match(@"^Median finality latency is \S+ s at 3 consensus nodes, \S+ s at 5 and \S+ s at 24\.\n"));
+        Does.Match(@"^The median finality latency was about \S+ s at every level of consensus nodes\.\n"));
 
     [Test]
     public void A_size_that_is_not_confirmed_gets_the_limit_and_the_reason()

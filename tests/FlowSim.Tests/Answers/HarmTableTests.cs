@@ -89,7 +89,9 @@ public sealed class HarmTableTests
 
     [Test, Long]
     public void Without_a_harm_none_is_named([ValueSource(nameof(KindNames))] string kind) =>
-        Assert.That(Kinds[kind](new Planted(null)), Does.Not.Match($"(?<!no )({string.Join('|', Words.Values)})"));
+        // Without a metric, the Answer also has the short stall of the underlying run.
+        Assert.That(Kinds[kind](new Planted(null)), Does.Not.Match(
+            $@"(?<!no |No run |and it )({string.Join('|', Words.Values)})(?! for 1\d s)"));
 
     [Test]
     public void Sets_that_share_a_harm_are_still_ranked([ValueSource(nameof(Codes))] string harm)

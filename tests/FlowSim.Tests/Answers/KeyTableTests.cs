@@ -101,7 +101,7 @@ public sealed class KeyTableTests
         PageAnswer answer = Shown(tiny, "--scenario", "tiny@chunks-affected=100%");
         Assert.That(answer.ProblemsShown().Where(one => one is { Code: "halt", Place: "hcu" }).Select(one => one.Label),
             Has.Some.StartWith("cause: "));
-        Assert.That(answer.Assumptions.Select(row => row.Text), Has.One.Contain("within 20 s"));
+        Assert.That(tiny.LastResult!.Premises.Select(row => row.Text), Has.One.Contain("within 20 s"));
     }
 
     [Test, Long]
@@ -158,7 +158,7 @@ public sealed class KeyTableTests
         ResultBlock broken = answer.Results!.Blocks.Single(block => block.Title is "Epoch schedule (slow)");
         Assert.That(broken.Rows.Single(row => row.Label is "b (ruled out)").Value, Does.Match(@"\d+% late"));
         Assert.That(answer.Answer, Has.One.Match("^Ruled out: b .*'slow'"));
-        Assert.That(answer.AffectedBy("off-schedule"), Is.EqualTo(["b: 5"]));
+        Assert.That(answer.AffectedBy("off-schedule"), Is.EqualTo(["b slow: 5"]));
         Assert.That(tiny.Run().Output, Does.Contain("b breaks |schedule-drift| ≤ 1% under"));
     }
 

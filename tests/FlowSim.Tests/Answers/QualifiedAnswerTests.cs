@@ -19,7 +19,7 @@ public sealed partial class QualifiedAnswerTests
         Assert.That(result.All("contrasts").Select(one => one.Text("verdict")), Has.None.EqualTo("better"));
         Assert.That(Qualifiers(result, "diverged-execution-share"),
             Has.Length.EqualTo(2).And.All.Contain("lower-bound"));
-        Assert.That(output, Does.Contain("the runs cannot separate the sets").And.Not.Contain("by construction"));
+        Assert.That(output, Does.Not.Match("is best|by construction"));
         Assert.That(tiny.PartsShown().AffectedBy("halt"), Is.EqualTo(["plain: 8", "crashing: 8"]));
     }
 

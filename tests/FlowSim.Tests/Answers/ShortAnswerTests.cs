@@ -97,17 +97,17 @@ public sealed class ShortAnswerTests
         Assert.That(story.LabelsOfProblem("halt"), Has.One.StartWith("cause: "));
         using Tiny calm = new(Study);
         calm.AsTyped("run", "--set", "protocol-version", "--seed", "1");
-        Assert.That(calm.PartsShown().Answer, Has.One.Contain("No node diverged"));
+        Assert.That(calm.PartsShown().Answer, Has.One.Contain("no node diverged"));
 
         string notes = tiny.AsTyped("run").Error;
         PageAnswer all = tiny.PartsShown();
-        IReadOnlyList<BlockRow> rows = all.Results!.Blocks[1].Rows;
+        IReadOnlyList<BlockRow> rows = ResultText.Of(tiny.LastResult!).Appendix.Blocks[1].Rows;
         Assert.That(rows.Select(row => row.Label), Is.EqualTo(["protocol-version°", "rolling"]));
         Assert.That(rows[0].Interval, Is.EqualTo(DivergenceRows.ZeroMark));
         Assert.That(rows[1].Bar!.Low, Is.Positive);
         Assert.That(all.AffectedBy("halt").Single(), Does.Match("^rolling: [1-3]$"));
         Assert.That(all.LabelsOfProblem("halt"), Has.Some.StartWith("cause: "));
-        Assert.That(all.Assumptions.Single(row => row.Label is "release").Text,
+        Assert.That(string.Join(' ', tiny.LastResult!.Premises.Select(row => row.Text)),
             Does.Contain("100% of chunks").And.Contain("no bug"));
         Assert.That(notes, Does.Not.Contain("not implemented"));
     }
@@ -119,7 +119,7 @@ public sealed class ShortAnswerTests
         tiny.AsTyped("run", "--scenario", "joiner-memory-only");
         PageAnswer answer = tiny.PartsShown();
         Assert.That(answer.Answer, Has.One.Contain("old version"));
-        Assert.That(answer.Results!.Blocks[1].Rows.Single().Bar!.Value, Is.EqualTo(1));
+        Assert.That(ResultText.Of(tiny.LastResult!).Appendix.Blocks[1].Rows.Single().Bar!.Value, Is.EqualTo(1));
     }
 
     private static string Printed(ScenarioResult result, int? columns = null)

@@ -45,19 +45,20 @@ public sealed class SubjectTests
 
     [Test, Long]
     public void A_rollout_of_flags_compares_latencies() => Assert.That(Printed(Simulated(Flags, 8)),
-        Does.Match("(?s)Median .*p99").And.Not.Contain("diverged"));
+        Does.Match("(?s)Median .*p99").And.Not.Match("(?<!no node )diverged"));
 
     [Test, Long]
     public void Late_operators_without_a_phase_are_a_question_of_liveness()
     {
         ScenarioResult result = Simulated(ByVersion + Same + Late + "sweep: { late: [20%, 60%] }", 1);
-        Assert.That(ResultText.Of(result).Conclusion, Does.Match("lost its quorum for .* with 60% late"));
+        Assert.That(ResultText.Of(result).Conclusion,
+            Does.Match("^Finalization stalled for .* 60%, because .* lost its quorum"));
         Assert.That(Printed(result), Does.Not.Contain("halted runs").And.Not.Contain("More seeds"));
         Assert.That(((Curves)Overview.Of(result, null, []).Charts[0]).Title, Does.StartWith("Finalization stall"));
     }
 
     [Long]
-    [TestCase("", "finality")]
+    [TestCase("", "p99 sealing latency")]
     [TestCase("decides: [diverged-execution-share]", "cannot differ")]
     public void Sets_that_are_all_zero_by_construction_need_no_more_seeds(string decides, string words)
     {

@@ -26,8 +26,11 @@ public sealed class SymptomAnswerTests
         Assert.That(statement.At(ClaimRank.Symptom), Has.Some.Match(words));
         PageAnswer answer = result.PartsShown();
         Assert.That(answer.AffectedBy(code), Is.Not.Empty);
-        Assert.That(answer.Answer,
-            Has.Some.Match(Generated.KnownHarm.Of(answer.ProblemsShown().First().Code)!.Words).IgnoreCase);
+        IEnumerable<string> explained = statement.Diagnostics
+            .Where(one => one.Occurrences.All(found => found.IsConsequence || found.IsExplained))
+            .Select(one => one.Code);
+        string gravest = answer.ProblemsShown().Select(one => one.Code).Except(explained).First();
+        Assert.That(answer.Answer, Has.Some.Match(Generated.KnownHarm.Of(gravest)!.Words).IgnoreCase);
     }
 
     [TestCase("winner-loses-a-node", "nodes-behind")]

@@ -12,7 +12,7 @@ public sealed class TopicPairTests
           - name: s
             question: What does the release do?
             profile: mainnet-2026
-            nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }
+            nodes: { consensus: 4, collection: 3, execution: 3, verification: 3, access: 1 }
             seeds: 1..2
 
         """;
@@ -102,7 +102,7 @@ public sealed class TopicPairTests
                 sample with { Runs = [.. sample.Runs.Select(run => run with { Budget = null })] })],
         }, "by stage is not stored"),
         [Topic.Expectations] = (result => result with { Expectations = [new("halted", null, null, 0, 2, 0)] },
-            "As expected"),
+            "The expectation is met"),
         [Topic.Outages] = (result => result with { SeedsWithOutage = 1 }, "had node outages"),
         [Topic.Model] = (result => result with { TimeCompression = new(900) { ExceedsRule = true } },
             "Compression may bias this"),
@@ -132,7 +132,7 @@ public sealed class TopicPairTests
             // The short answer leaves the details of methods to the full summary.
             foreach (Topic topic in pair.Except(format is "short" ? [Topic.Estimates, Topic.Budget] : []))
                 Assert.That(text, Does.Match(Topics[topic].Words), $"{topic} in {format}");
-            foreach (AnswerClaim claim in statement.Claims.Where(one => one.Place is not ClaimPlace.Details))
+            foreach (AnswerClaim claim in statement.Claims.Where(one => one.Place < ClaimPlace.Details))
                 Assert.That(text, Does.Contain(Wording.Flat(claim.Sentence)), format);
         }
     }
@@ -150,7 +150,7 @@ public sealed class TopicPairTests
         // A curve ranks nothing, so it has no winner for an override to withhold.
         result = Topics.Keys.Except([Topic.Sweep]).Aggregate(result, (one, topic) => Topics[topic].Add(one));
         Assert.That(ResultText.Of(result).Answer, Does.Match("^[^.]*were not sealed[^.]*[.] No verdict: [^.]*[.] "
-            + "With rolling, [^.]* were lost[^.]*[.] They add nothing [^.]*[.] "
+            + "Up to 900 [^.]* were lost with rolling[^.]*[.] They add nothing [^.]*[.] "
             + "1 of 2 runs per set had node outages[.] Compression may bias this[.]$"));
     }
 

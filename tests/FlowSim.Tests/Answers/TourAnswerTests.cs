@@ -25,12 +25,11 @@ public sealed class TourAnswerTests
         Assert.That(Regex.Count(answer, "operator actions"), Is.EqualTo(1));
     }
 
-    [TestCase("across: epoch-switchover",
-        "Every node switched to image new, the upgrade activated and the next epoch started.")]
-    [TestCase("roles: execution-and-verification", "The upgrade activated.")]
-    public void A_successful_upgrade_opens_with_what_it_achieved(string rollout, string opening) => Assert.That(
+    [TestCase("across: epoch-switchover", "The upgrade activated, every rollout finished, and the next epoch started.")]
+    [TestCase("roles: execution-and-verification", "The upgrade activated and every rollout finished.")]
+    public void A_successful_upgrade_says_what_it_achieved(string rollout, string achieved) => Assert.That(
         Printed(SomeStudy.Text($"strategies: hcu, rollout: {{ {rollout} }}")),
-        Does.Contain($"Answer {opening}").And.Contain("One seed shows what can happen")
+        Does.Contain(achieved).And.Contain("One seed shows what can happen")
             .And.Contain("0.5 requests per second, a study's default; the profile has 5."));
 
     [Test]
@@ -51,9 +50,9 @@ public sealed class TourAnswerTests
                 - { image: c, of: { role: verification }, from: 2m, window: 1m, max-offline: 15% }
         """), Does.Contain("Every rollout finished").IgnoreCase.And.Not.Contain("[plan-deviation]"));
 
-    [TestCase("20s", "Every node switched to image b and the next epoch started.")]
-    [TestCase("6m", "Every node switched to image b. ")]
-    public void Only_a_switchover_after_the_rollout_began_is_an_achievement(string from, string opening) =>
+    [TestCase("20s", "Every rollout finished and the next epoch started.")]
+    [TestCase("6m", "Every rollout finished. ")]
+    public void Only_a_switchover_after_the_rollout_began_is_an_achievement(string from, string achieved) =>
         Assert.That(Printed($$"""
             format: 2
             scenarios:
@@ -68,10 +67,10 @@ public sealed class TourAnswerTests
                   images: [ { name: a, version: 0.41.0 }, { name: b, version: 0.41.1 } ]
                   operators: { downtime: 1s }
                   rollouts: [ { image: b, from: {{from}}, window: 1m, max-offline: 15% } ]
-            """), Does.Contain($"Answer {opening}"));
+            """), Does.Contain(achieved));
 
-    [TestCase(1000, "With every set but guarantee-limit=1000,")]
-    [TestCase(12, "guarantee-limit=3 and 2 others, up to 52 of")]
+    [TestCase(1000, "No transaction was lost at 1000.")]
+    [TestCase(12, ", and up to 18 at 12, as guarantee pools were full")]
     public void Only_a_set_that_loses_no_transactions_is_the_exception(int limit, string named) => Assert.That(
         Printed(SomeStudy.Text("strategies: hcu, rollout: { roles: execution-and-verification }",
             $"sweep: {{ guarantee-limit: [1, 2, 3, 4, 5, {limit}] }}", "seeds: 1..3",

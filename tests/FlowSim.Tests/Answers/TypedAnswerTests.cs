@@ -13,6 +13,7 @@ public sealed class TypedAnswerTests
             nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }
             pipeline: { workload: { rate: 0 } }
             seeds: 1..2
+            decides: [diverged-per-upgrade]
             upgrade-study:
               strategies: [hcu, rolling]
               change: { chunks-affected: 30% }

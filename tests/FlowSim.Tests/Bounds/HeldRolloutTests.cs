@@ -21,7 +21,8 @@ public sealed class HeldRolloutTests
     {
         (int code, string text) = Run(Script(image, rollout), Live);
         Assert.That(code, Is.Zero, text);
-        Assert.That(text, Does.Contain("reached 1 of 4 nodes, and ended at a node").And.Not.Match(RunLonger));
+        Assert.That(text,
+            Does.Contain("stopped at 1 of 4 nodes, because it met a node").And.Not.Match(RunLonger));
     }
 
     [Test]
@@ -31,7 +32,7 @@ public sealed class HeldRolloutTests
             Script("bugs: [ { name: metering, chance: 1 } ], processing: { execute-block: 2s }", InTurn), Live,
             "duration: 4m");
         Assert.That(code, Is.Zero, text);
-        Assert.That(text, Does.Contain("reached 1 of 4 nodes, and ended at a node"));
+        Assert.That(text, Does.Contain("stopped at 1 of 4 nodes, because it met a node"));
     }
 
     [TestCase("waves: [ { canaries: 1, soak: 10m }, { rest: true } ]")]
@@ -53,7 +54,7 @@ public sealed class HeldRolloutTests
         string[] script = [.. Script(image, InTurn).Select(line => line.Replace("rollouts:", $"{recovery}rollouts:"))];
         (int code, string text) = Run(script, Live, key, "duration: 4m");
         Assert.That(code, Is.EqualTo(1), text);
-        Assert.That(text, Does.Not.Contain("stuck for good"));
+        Assert.That(text, Does.Not.Contain("met a node"));
     }
 
     [Test]
@@ -61,7 +62,7 @@ public sealed class HeldRolloutTests
     {
         (int code, string text) = Run(Script("processing: { execute-block: 2s }", InTurn), Live);
         Assert.That(code, Is.EqualTo(1), text);
-        Assert.That(text, Does.Contain("reached 1 of 4 nodes, and waits for a node").And.Not.Match(RunLonger));
+        Assert.That(text, Does.Match("stopped at 1 of 4 nodes.* waits for a node").And.Not.Match(RunLonger));
     }
 
     [Test]

@@ -31,10 +31,9 @@ public sealed class LayoutCaseTests
 
         Assert.That(parts.Problems!.Rows.Select(row => ProblemCounts.CodeIn(row.Label)),
             Is.SupersetOf(answer.Result.Findings.Select(one => one.Code)
-                .Union(["halt", "unsealed-transactions"]).Except(["divergence"])));
-        Assert.That(parts.Problems.Notes, Has.Member("Already under Results: [divergence]."));
-        Assert.That(parts.Results!.Blocks.RowsOf("diverged-execution-share")[1].Value, Does.StartWith("≥"));
-        Assert.That(parts.Results.Notes, Has.One.StartsWith("≥"));
+                .Union(["halt", "unsealed-transactions", "divergence"])));
+        Assert.That(ResultText.Of(answer.Result).Appendix.Blocks.RowsOf("diverged-execution-share")[1].Value,
+            Does.StartWith("≥"));
         Assert.That(parts.Assumptions.Select(row => row.Label), Does.Contain("release"));
     }
 

@@ -5,6 +5,7 @@ scenarios:
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }
     seeds: 1..3
+    decides: [diverged-execution-share]
     upgrade-study:
       strategies: [rolling]
       change: { chunks-affected: 1% }

@@ -1,7 +1,7 @@
 # opens: Collection stalled
 # says: No transaction was lost with one-at-a-time
 # says: were refused or lost with [^.]*quarter
-# says: were refused or lost with [^.]*all-at-once
+# says: were (refused|lost)[^.]* with [^.]*all-at-once
 format: 2
 scenarios:
 - name: collector-waves

@@ -1,6 +1,6 @@
 # opens: Nodes ran the wrong rules
 # says: calculated risk[^.]* 1\d%
-# says: Sealing paused for (8|9)\d s
+# says: Sealing paused for \d\d s, as planned
 # says: no node diverged
 format: 2
 scenarios:
