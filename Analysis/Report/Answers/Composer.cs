@@ -56,14 +56,13 @@ internal static class Composer
         Outcomes outcomes = new(result, statement.Diagnostics);
         OutcomeAnswer? told = OutcomeAnswer.Applies(result) ? new(outcomes) : null;
         KeyTable? results = KeyLegend.AddedTo(ResultsTable.Of(result, statement, new SetDescriptions(source)));
-
-        // The details have the blocks. The timeline of a single run stays.
-        bool hasResults = told is null or { ComparesMetrics: true } || statement.Context.Story is not null;
+        IReadOnlyList<LabelledLine> sets = results?.Sets ?? [];
+        if (!HasResults(statement, told)) results = null;
         return new AnswerParts(statement.Title,
             [.. statement.Diagnostics.Where(one => one.Severity is FindingSeverity.Error).Select(one => one.Line)],
-            LinesOf(statement), hasResults ? results : null, new OutcomeTable(outcomes, told is not null).Table(),
+            LinesOf(statement), results, new OutcomeTable(outcomes, told is not null).Table(),
             [.. assumptions], [.. NextSteps.Of(result, statement, told)])
-        { Sets = results?.Sets ?? [], Bounds = [.. BoundLines.Of(result)], Decision = DecisionOf(statement) };
+        { Sets = sets, Bounds = [.. BoundLines.Of(result)], Decision = DecisionOf(statement) };
     }
 
     /// <summary>The Answer: the leading topic's lines with its drawbacks, then the problems, and then the rest.
@@ -93,13 +92,21 @@ internal static class Composer
             .Where(claim => claim.Place is ClaimPlace.Details)
             .ToLookup(claim => claim.Rank >= ClaimRank.Caveat, claim =>
                 (claim.Label is null ? "" : $"{claim.Label}: ") + AnswerLines.InOneLine(claim.Sentence));
-        return new AnswerDetails([.. isNote[false].Prepend(statement.Size).Where(text => text.Length > 0)],
+        OutcomeAnswer? told = OutcomeAnswer.Applies(result) ? new(new Outcomes(result, statement.Diagnostics)) : null;
+        IEnumerable<string> values = HasResults(statement, told) ? [] : statement.Values.Select(one => one.Text);
+        return new AnswerDetails(
+            [.. isNote[false].Prepend(statement.Size).Concat(values).Where(text => text.Length > 0)],
             [.. statement.Tables.Where(table => table is { Blocks: [], Rows: [_, ..] })
                 .Select(table => table with { Notes = [] })],
             [.. statement.Diagnostics.SelectMany(one => ProblemScopes.BySet(result, one).LinesByScope(result))],
             [.. statement.Tables.SelectMany(table => table.Notes).Union(isNote[true])])
         { Blocks = [.. statement.Tables.SelectMany(table => table.Blocks)] };
     }
+
+    /// <summary>If the outcomes answer the question, only the details have Results. A single run keeps its timeline.
+    /// </summary>
+    private static bool HasResults(Statement statement, OutcomeAnswer? told) =>
+        told is null or { ComparesMetrics: true } || statement.Context.Story is not null;
 
     /// <summary>The Answer without its evidence and details: the conclusion, its qualifiers, the grave problems
     /// and the alternatives.</summary>

@@ -28,8 +28,9 @@ internal static class OtherOutcomes
         OfStalls("Longest stall", "stalled", run => RunStalls.Longest(run, isPlanned: false)) with
         { Absence = "nothing stalled" };
 
-    /// <summary>The longest stall would hide one of another stage that has its own cause.</summary>
-    public static readonly FindingRule OtherStall = OfStalls("Longest other stall", "stalled", LongestOfOtherStage);
+    /// <summary>The longest stall would hide those of other stages that have their own cause.</summary>
+    private static readonly FindingRule[] OtherStalls = [.. Enum.GetValues<StalledStage>()
+        .Select(stage => OfStalls("Longest other stall", "stalled", run => LongestBeside(run, stage)))];
 
     public static readonly FindingRule Pause =
         OfStalls("Longest planned pause", "paused", run => RunStalls.Longest(run, isPlanned: true)) with
@@ -52,7 +53,7 @@ internal static class OtherOutcomes
     };
 
     public static readonly IReadOnlyList<FindingRule> All =
-        [HeldRollout, MissedEpoch, Stall, OtherStall, Pause, FailedScripts];
+        [HeldRollout, MissedEpoch, Stall, .. OtherStalls, Pause, FailedScripts];
 
     private static string FailedScriptCount => DivergenceMetrics.ScriptsRefused.Name;
 
@@ -94,10 +95,12 @@ internal static class OtherOutcomes
             CanShow = run => run.Disruptions is not null && !RealLengths.MayHideBackOff(run),
         };
 
-    private static RunStall? LongestOfOtherStage(Measurement run)
+    private static RunStall? LongestBeside(Measurement run, StalledStage stage)
     {
-        RunStall[] all = [.. RunStalls.Told(run, isPlanned: false).OrderByDescending(one => one.Length.Seconds.Value)];
-        return Array.Find(all, one => one.Stage != all[0].Stage && one.Cause?.Cause != all[0].Cause?.Cause);
+        if (RunStalls.Longest(run, isPlanned: false) is not { } longest || longest.Stage == stage) return null;
+        return RunStalls.Told(run, isPlanned: false)
+            .Where(one => one.Stage == stage && one.Cause?.Cause != longest.Cause?.Cause)
+            .MaxBy(one => one.Length.Seconds.Value);
     }
 
     /// <summary>That a short stall ended goes without saying.</summary>

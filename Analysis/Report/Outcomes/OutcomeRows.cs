@@ -103,7 +103,7 @@ internal sealed class OutcomeRows(Outcomes outcomes)
     {
         bool isGrave = !row.IsPart && row.Finding.Severity <= FindingSeverity.Critical;
         string text = Invariant($"{(count.IsLowerBound ? "≥" : "")}{count.Runs} of {count.OfRuns}");
-        if (ProblemLabels.IsOfOneRun(result)) text = "";
+        if (ProblemLabels.IsOfOneRun(result) && Totals.All(runs => runs.Max() == 1)) text = "";
         KeyCell cell = new(text, isGrave ? Tone.Bad : Tone.Plain) { Run = count.Example };
         return new OutcomeCell(cell, count.Share, count.IsLowerBound);
     }

@@ -84,7 +84,7 @@ internal sealed class OutcomeSentences(ScenarioResult result, ReadoutNames names
     private static Prose Sequel(FindingRule rule, Occurrence[] own)
     {
         bool hasDetail = own is [{ Detail: not null, Label: null, IsTrendOnly: false }]
-            && rule.Clause?.Invoke(own) is null;
+            && rule.Clause?.Invoke(own) is null && rule.Severity is not FindingSeverity.Error;
         return (hasDetail ? Prose.Say($" ({own[0].Detail})") : "")
             + (rule.Reason?.Invoke(own) ?? AffectedRuns.Because(rule, own)) + rule.Ending?.Invoke(own);
     }

@@ -37,9 +37,8 @@ internal sealed record WaitQuantile(MetricDefinition Latency, IReadOnlyList<Wait
         return Find(outcomes.Result) is [_, var tail] && tail.Latency != finality.Latency ? [finality] : [];
     }
 
-    /// <summary>Those that no halt or fork explains.</summary>
-    public IEnumerable<Wait> Told => Each.Where(wait =>
-        !wait.Worst.Sample.Runs.Any(run => run.ForkedSince is not null || CensoredValues.EndsHalted(run)));
+    /// <summary>Those that no halt explains.</summary>
+    public IEnumerable<Wait> Told => Each.Where(wait => !wait.Worst.Sample.Runs.Any(CensoredValues.EndsHalted));
 
     /// <summary>The longest wait, if some set under the same condition has a clearly shorter one.</summary>
     public TypicalTime? Contrasted => Told.Select(wait => wait.Worst).GroupBy(one => one.Sample.Scope.Condition)
@@ -87,6 +86,7 @@ internal sealed record WaitQuantile(MetricDefinition Latency, IReadOnlyList<Wait
 
     private static Wait? InSample(ScopedRuns sample, string latency)
     {
+        if (sample.Runs.Any(run => run.ForkedSince is not null)) return null;
         if (!sample.Runs.Any(run => run.IsDisturbed))
             return TypicalTime.Read(sample, latency) is { } whole ? new Wait(whole, null, null) : null;
         TypicalTime?[] periods = [.. Enum.GetValues<Period>()

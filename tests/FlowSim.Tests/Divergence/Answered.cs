@@ -9,7 +9,9 @@ internal sealed record Answered(ScenarioResult Result, string Output)
     /// <summary>The output with its wrapped lines joined.</summary>
     public string Text => string.Join(' ', Output.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries));
 
-    public KeyTable Table => Parts.Results!;
+    /// <summary>Results. If the outcomes replace it, it is that of a file which names the study's metrics.</summary>
+    public KeyTable Table =>
+        Parts.Results ?? ResultText.Of(Result with { HasStudyDefaults = false }, new AnswerContext()).Parts.Results!;
 
     /// <summary>The metrics of the blocks of Results.</summary>
     public string[] Metrics => Answers.ShownParts.Metrics(Table.Blocks);

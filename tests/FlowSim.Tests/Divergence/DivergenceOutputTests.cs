@@ -95,7 +95,7 @@ public sealed class DivergenceOutputTests
             column.Text("heading")!.StartsWith("rolling", StringComparison.Ordinal) ? $"{stopped}" : "0")];
         Assert.That(CountsOf(problems, "halt"), Is.EqualTo(halts));
         foreach (string text in (string[])[output, Text("divergence.md"), Text("grid.md")])
-            Assert.That(text, Does.Match($@"\[halt\\?\][ |0]+{stopped}\b"));
+            Assert.That(text, Does.Match($@"\[halt\\?\]([ |]|0 of 3)+{stopped} of 3"));
         int halted = runs.Count(row => row["finality-lost [s]"].StartsWith('>')
             || row["sealing-lost [s]"].StartsWith('>'));
         Assert.That(Rows("divergence-rates.csv").Where(row => row["measure"] is "runs-halted")
@@ -180,7 +180,7 @@ public sealed class DivergenceOutputTests
 
     private static IEnumerable<string?> CountsOf(JsonElement problems, string finding) => problems.All("rows")
         .Single(row => row.Text("label")!.EndsWith($"[{finding}]", StringComparison.Ordinal))
-        .All("cells").Select(cell => cell.Text("text"));
+        .All("cells").Select(cell => cell.Text("text")!.Split(" of ")[0]);
 
     private static bool IsOf(Dictionary<string, string> row, string strategy) =>
         row["set"].StartsWith(strategy + "+", StringComparison.Ordinal);

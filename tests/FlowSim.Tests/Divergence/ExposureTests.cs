@@ -220,7 +220,7 @@ public sealed class ExposureTests
                   rollout: { over: 1m, roles: execution-and-verification }
                   restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 } }
             """, "--seeds", "2");
-        Assert.That(answer.Result.Answer, Does.Match("exposed starts at 2s and in 2 of 2 at 1m"));
+        Assert.That(answer.Result.Answer, Does.Match("diverged in 0 of 2 runs at time offline 2s and in 2 of 2 at 1m"));
     }
 
     [TestCase("calm", "stalling"), TestCase("stalling", "calm"), Long]

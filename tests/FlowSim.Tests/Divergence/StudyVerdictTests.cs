@@ -56,7 +56,7 @@ public sealed class StudyVerdictTests
         Assert.That(answer, Does.StartWith("Nodes diverged with hcu:")
             .And.Contain("\nNo node diverged with protocol-version (not in flow-go)"));
         Assert.That(tiny.PartsShown().Answer, Is.EqualTo(answer.Split('\n')));
-        Assert.That(tiny.PartsShown().Results!.Blocks[0].Rows[1].Verdict, Is.EqualTo("better"));
+        Assert.That(ResultText.Of(tiny.LastResult!).Appendix.Blocks[0].Rows[1].Verdict, Is.EqualTo("better"));
         Assert.That(output, Does.Contain("All verdicts are final"));
         string[] formats = [output, File.ReadAllText(Path.Combine(tiny.Derived, "divergence.md"))];
         Assert.That(formats.Select(Wording.Flat), Has.All.Contain(Wording.Flat(answer)));
@@ -105,7 +105,7 @@ public sealed class StudyVerdictTests
 
         string[] sets = tiny.Result().Texts("sets");
         tiny.Call("compare", "--sets", $"{sets[0]},{sets[^1]}");
-        Assert.That(tiny.Result().Text("answer"), Does.Contain("cannot separate"), "two lines, with one level each");
+        Assert.That(tiny.Result().Text("answer"), Does.StartWith("Nodes ran the wrong rules"), "two lines, with one level each");
     }
 
     [Test]

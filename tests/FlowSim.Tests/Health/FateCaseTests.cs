@@ -87,7 +87,7 @@ public sealed class FateCaseTests
     [TestCase("count: 2 }, during: 30s..", "1..4", false, TestName = "A_rival_that_halts_does_not_lose_less")]
     public void Restarting_together(string rival, string seeds, bool losesMore)
     {
-        ScenarioResult result = Simulated($"seeds: {seeds}",
+        ScenarioResult result = Simulated($"seeds: {seeds}", "decides: [wait-to-finality-p50]",
             "sets: [ { name: together, faults: [ { crash: { role: consensus }, during: 30s..40s } ] }, "
             + $"{{ name: rival, faults: [ {{ crash: {{ role: consensus, {rival} }} ] }} ]");
         Assert.That(LossIn(result).Single().Evidence.Cause, Is.EqualTo("consensus-nodes-stopped"));

@@ -98,7 +98,7 @@ public sealed class LoadStepTests
             $"sets: [ {{ name: usual }}, {{ name: early, pipeline: {{ switches: {{ {Early} }} }} }} ]");
         Assert.That(result.Samples.Select(one => one.Runs[0]["tx-expired"] > 0), Is.EqualTo([false, true]));
         Assert.That((result.LosesMore("usual"), result.LosesMore("early")), Is.EqualTo((false, true)));
-        Assert.That(ResultText.Of(result).Answer, Does.Match(@"With early, up to \d+ of \d+ transactions"));
+        Assert.That(ResultText.Of(result).Answer, Does.Match(@"Up to \d+ of \d+ transactions[^.]* with early"));
     }
 
     [Test, Long]

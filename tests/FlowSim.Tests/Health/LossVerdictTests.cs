@@ -70,7 +70,7 @@ public sealed class LossVerdictTests
         ScenarioResult result = Simulated("seeds: 1..8", "decides: [sealing-lag]",
             $"sets: [ {Slow}, {{ name: rare, outages: {{ of: {{ role: collection }}, every: 10m, for: 10s }} }} ]");
         Assert.That(result.LosesMore("rare"), Is.False);
-        Assert.That(result.Answer, Does.Match(@"With rare, in \d of 8 runs"));
+        Assert.That(result.Answer, Does.Match(@"refused in \d of 8 runs with rare"));
     }
 
     [Test]
@@ -79,7 +79,7 @@ public sealed class LossVerdictTests
         ScenarioResult result = Simulated("seeds: 1..4", "decides: [sealing-lag]", $"sets: [ {Slow}, {Lossy}, "
             + "{ name: worse, faults: [ { crash: { role: collection }, during: 60s..100s } ] } ]");
         long most = result.SamplesOf("lossy").Single().Runs.Max(run => run.Health!.Fates!.Failed);
-        Assert.That(result.Answer, Does.Contain($"; with lossy, up to {most}."));
+        Assert.That(result.Answer, Does.Contain($", and up to {most} with lossy"));
     }
 
     /// <summary>A study whose runs each refused so many of 230 transactions, by set and seed.</summary>

@@ -21,12 +21,13 @@ public sealed class OutcomePropertyTests
     {
         string yaml = AnyStudy.FileOf([Network, "may-halt: true", .. Kinds[seed % Kinds.Length](new Choices(seed))]);
         using Tiny whole = new(yaml), sharded = new(yaml);
-        string terminal = whole.AsTyped("run", "--workers", "1").Output;
+        (_, string terminal, string error) = whole.AsTyped("run", "--workers", "1");
+        Assert.That(whole.Results, Does.Exist, error);
         RenderedStudy study = RenderedStudy.Read(whole.Results, terminal, whole.Run().Output) with { Yaml = yaml };
         string context = $"{terminal}\nSeed {Text(seed)}: {yaml}";
         Assert.That(LayoutRules.Violations(study), Is.Empty, context);
-        Assert.That(UntoldStalls(whole), Is.Empty, context);
         AssertThatOlderRecordsDenyNothing(whole.LastResult!);
+        Assert.That(UntoldStalls(whole), Is.Empty, context);
 
         foreach (string shard in (string[])["1/2", "2/2"]) sharded.Run("--shard", shard);
         sharded.Run();
@@ -46,6 +47,7 @@ public sealed class OutcomePropertyTests
         let run = cell.Run!.Value
         let story = Wording.Flat(tiny.AsTyped("explain", "--set", run.Set, "--seed", Text((int)run.Seed)).Output)
         let length = cell.Text.TrimStart('≥').Split(" (")[0]
+        where !story.Says("halted at") // Such a story leaves out lesser stalls.
         where !story.Says($"(for|after|another) (at least )?{length}")
             || (row.Label.Says("pause") && !story.Says("paused"))
         select $"{row.Label} {cell.Text}: {story}";

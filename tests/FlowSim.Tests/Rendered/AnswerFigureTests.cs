@@ -97,7 +97,12 @@ public sealed class AnswerFigureTests
         AssertFails(study, study.Parts with { Answer = [.. study.Parts.Answer, sentence] }, "is repeated");
     }
 
-    private static RenderedStudy Study(int seed) => SimulatedStudy.Of(AnyStudy.Of(seed)).Rendered;
+    private static RenderedStudy Study(int seed) => SimulatedStudy.Of(seed switch
+    {
+        Stall => AnyStudy.Of(seed).Deciding("wait-to-finality-p50"),
+        Upgrade => AnyStudy.Of(seed).Deciding("diverged-execution-share"),
+        _ => AnyStudy.Of(seed),
+    }).Rendered;
 
     private static void AssertFails(RenderedStudy study, AnswerParts corrupted, string violation)
     {

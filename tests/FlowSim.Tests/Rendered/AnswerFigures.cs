@@ -16,7 +16,8 @@ internal sealed class AnswerFigures(RenderedStudy study)
 
     private const string NoFigure =
         @"[\d,]+ (more )?(seeds?|others?|sets?|metrics?|strategies|conditions|expectations)\b"
-        + @"|use at least \d+|or \d+ to show|\d+% CI|\d+ of (?=\d+ expectations)|\S+=\S+| -\d{3}\b(?![.%])";
+        + @"|use at least \d+|or \d+ to show|\d+% CI|\d+ of (?=\d+ expectations)|\S+=\S+| -\d{3}\b(?![.%])"
+        + @"|(?<=diverged|per upgrade) over \S+ \w+";
 
     private const string LackOfSeeds = @"seeds? (cannot|may not|can tell)|too few seeds|with \d+ seeds?\b";
 
@@ -32,7 +33,8 @@ internal sealed class AnswerFigures(RenderedStudy study)
     private string[] Detailed => field ??=
     [
         .. study.DetailBlocks.SelectMany(TextsOf), .. study.DetailCells.Select(cell => cell.Text),
-        .. Pattern(@"\S+\s+more\s+blocks").Matches(study.Details.Split("\nDetails\n")[^1]).Select(one => one.Value),
+        .. Pattern(@"\S+\s+more\s+blocks|Runs with node outages: .*")
+            .Matches(study.Details.Split("\nDetails\n")[^1]).Select(one => one.Value),
     ];
 
     private Amount[] ShownAmounts => field ??= [.. Shown.SelectMany(AmountsIn)];

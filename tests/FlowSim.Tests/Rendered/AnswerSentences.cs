@@ -74,9 +74,14 @@ internal sealed class AnswerSentences(RenderedStudy study)
     private IEnumerable<string> GravestProblem(string set)
     {
         DataSample[] own = Array.FindAll(data.Samples, sample => Same(sample.Set, set));
-        KnownHarm? gravest = Array.Find(KnownHarm.All, harm => own.Any(sample => sample.Findings.Contains(harm.Code)));
+
+        // Crashes on a diverged state are that divergence.
+        bool crashesDiverged = study.Parts.Problems!.Rows.Any(row => row.Label.Says("on their diverged state"));
+        KnownHarm? gravest = Array.Find(KnownHarm.All, harm => own.Any(sample => sample.Findings.Contains(harm.Code))
+            && !(harm.Code is "crash-loop" && crashesDiverged));
         if (gravest is null) return [];
-        bool isTold = study.Sentences.Any(one => one.Says(gravest.Words)
+        bool isTold = study.Sentences.Any(one => (one.Says(gravest.Words)
+                || (gravest.Code is "unsealed-transactions" && one.Says("w(as|ere) (refused|lost)")))
             && (own.Length == data.Samples.Length || one.Says(@"every set|\d others") || own[0].Words.All(one.Names)));
         return isTold ? [] : [$"{set} is praised without its {gravest.Code}"];
     }

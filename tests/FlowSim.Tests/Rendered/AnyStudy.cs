@@ -38,6 +38,9 @@ internal sealed record AnyStudy(string Yaml, string Command = "run", bool Compar
 
     public static AnyStudy Of(int seed) => Turns[seed % Kinds](seed / Kinds);
 
+    /// <summary>The same study with a primary metric, so that it has Results.</summary>
+    public AnyStudy Deciding(string metric) => this with { Yaml = $"{Yaml.TrimEnd()}\n    decides: [{metric}]\n" };
+
     /// <summary>A scenario file with these keys.</summary>
     public static string FileOf(string[] keys, string profile = Mainnet) =>
         $"format: 2\nscenarios:\n  - name: tiny\n    question: What happens?\n    profile: {profile}\n"
@@ -142,6 +145,7 @@ internal sealed record AnyStudy(string Yaml, string Command = "run", bool Compar
     private static string[] Load(Choices draw) =>
     [
         Network, Epoch, draw.Seeds(2), "duration: 90s", "processing: { execute-transaction: 500ms }",
+        "decides: [load-recovery]",
         "pipeline: { workload: { rate: 1 } }", "sets: " + List("{ name: alpha }", Map("name: beta",
             $"pipeline: {{ workload: {{ steps: [{Map(draw.One("rate", "4", "6"), "during: 10s..80s")}] }} }}")),
     ];

@@ -28,7 +28,9 @@ internal sealed class BlockFigures(RenderedStudy study)
 
     private IEnumerable<string> Comparison(ShownCell cell)
     {
-        if (cell.InBlock is { Change: "", Verdict: "" }) yield break;
+        // A limit's verdict compares no sets.
+        if (cell.InBlock is { Change: "", Verdict: "" or BlockRows.LimitMet or BlockRows.LimitBroken }) yield break;
+        if (cell.InBlock is { Change: "", Verdict: BlockRows.LimitOpen }) yield break;
         (JsonElement contrast, double scale) = ContrastOf(cell);
         if (cell.InBlock!.Change is not "" && !HasChange(cell, contrast, scale))
             yield return $"not the paired change: {cell}";

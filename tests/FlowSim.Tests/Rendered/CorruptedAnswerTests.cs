@@ -16,15 +16,15 @@ public sealed class CorruptedAnswerTests
     private const int TradeOff = -1, Rejoins = -2;
 
     [TestCase(Upgrade, @"\[crash-loop\]", "[halt]", "the rows are")]
-    [TestCase(Upgrade, "^2$", "1", "wrong count 1 of halt")]
-    [TestCase(Upgrade, "^1$", "2", "wrong count of the cause")]
+    [TestCase(Upgrade, "^2(?= of 2$)", "1", "wrong count 1 of halt")]
+    [TestCase(Upgrade, "^1(?= of 2$)", "2", "wrong count of the cause")]
     [TestCase(Upgrade, "^rolling$", "protocol-version", "no column for halt")]
     [TestCase(Stall, "^cause: .*", "cause: a refused chunk", "wrong count of the cause")]
     [TestCase(Stall, "^cause: ", "", "lacks its most frequent cause")]
     [TestCase(Stall, "up to ", "up to 1", "wrong size")]
-    [TestCase(Conditions, "out of 2", "out of 6", "wrong total")]
+    [TestCase(Conditions, "(?<=^. of )2$", "6", "wrong total")]
     [TestCase(Conditions, ".* fails .*", "", "no note says")]
-    [TestCase(Swapped, "^1$", "0", "wrong count 0 of outage")]
+    [TestCase(Swapped, "^1(?= of .$)", "0", "wrong count 0 of outage")]
     public void Problems_with_other_codes_counts_or_causes_fail(int seed, string from, string to, string violation) =>
         AssertBreaks(LayoutRule.ProblemCounts, Corrupted(seed, from, to), violation);
 
@@ -135,7 +135,7 @@ public sealed class CorruptedAnswerTests
 
     [Test]
     public void An_answer_that_differs_from_the_json_fails() =>
-        AssertBreaks(LayoutRule.SameCells, Corrupted(Compressed, "^As a result, ", ""), "result.json has another");
+        AssertBreaks(LayoutRule.SameCells, Corrupted(Compressed, "^No run halted", "No run stopped"), "result.json has another");
 
     [Test]
     public void A_cell_that_leaves_its_column_fails() => AssertBreaks(LayoutRule.SameCells,
@@ -172,6 +172,8 @@ public sealed class CorruptedAnswerTests
     {
         TradeOff => BlockCaseTests.TradeOff,
         Rejoins => BlockCaseTests.Rejoins,
+        Stall => SimulatedStudy.Of(AnyStudy.Of(seed).Deciding("wait-to-finality-p50")).Rendered,
+        Upgrade => SimulatedStudy.Of(AnyStudy.Of(seed).Deciding("diverged-execution-share")).Rendered,
         _ => SimulatedStudy.Of(AnyStudy.Of(seed)).Rendered,
     };
 

@@ -30,12 +30,12 @@ public sealed class HaltCountTests
     }
 
     [Test]
-    public void The_answer_tells_the_later_halts_without_a_count()
+    public void The_answer_tells_the_later_halts_apart()
     {
         string counted = Choices.Text(Study.Value.Arm("rolling").RunsHalted.Events);
         Assert.That(string.Join(' ', Study.Value.Parts.Answer),
-            Does.Match($"rolling: [^:]*{counted} of 4 runs halted").And.Not.Match("halted in 4|4 of 4 runs halted")
-                .And.Contain("After the counted period, finalization halted with every set."));
+            Does.StartWith($"Finalization halted in {counted} of 4 runs with rolling,")
+                .And.Contain("After the counted period, finalization halted in 4 of 4 runs with hcu"));
     }
 
     [Test]

@@ -57,16 +57,15 @@ public sealed class LayoutCaseTests
     }
 
     [Test]
-    public void The_answer_of_one_run_is_the_headline_of_its_story() => Assert.That(
+    public void The_answer_of_one_run_has_the_pause_of_its_story() => Assert.That(
         Run(Network, Idle, "seeds: [1]", "upgrade-study: { strategies: [hcu], rollout: { waves: 1, over: 1m } }").Text,
-        Does.Match(@"activated\. The run did not halt, and no node diverged\. Sealing paused for (\d+) s at the "
-            + @"activation, and then for another (\d+) s\. Finalization stalled .* Results.* after \1 s.* \2 s"));
+        Does.Match(@"Sealing paused for (\d+) s, as planned at the activation\..* activated.* Results.* after \1 s"));
 
     [Test]
     public void A_planned_pause_does_not_hide_a_shorter_stall() => Assert.That(
         Run(Network, Idle, "seeds: [9]", "upgrade-study: { strategies: [hcu], rollout: { waves: 1, over: 1m }, "
             + "verifiers: by-operator, drain: { window: 40s }, operators: { downtime: 15s } }").Text,
-        Does.Match(@"Sealing paused for \d+ s at the activation\. Sealing stalled for (\d+) s.* stops for \1 s"));
+        Does.Match(@"paused for \d+ s, as planned[^.]*\. Sealing stalled for (\d+) s.* stops for \1 s"));
 
     [Test]
     public void A_halting_set_does_not_lead_on_a_tie_break()
@@ -148,8 +147,8 @@ public sealed class LayoutCaseTests
         double? lost = answer.Result.Findings.Single(one => one.Code is "unsealed-transactions").Evidence.Value;
 
         Assert.That(lost, Is.InRange(0.1, 0.2));
-        Assert.That(PrintedNumber.In(Label(answer, "[unsealed-transactions]"))[0].Is(lost));
-        Assert.That(answer.Parts.Answer.SelectMany(PrintedNumber.In).Any(number => number.Is(lost)));
+        Assert.That(Label(answer, "[unsealed-transactions]"), Does.StartWith("Transactions were not sealed"));
+        Assert.That(answer.Parts.Answer, Has.One.Match(@"^\d+ of [\d,]+ transactions were refused"));
     }
 
     [Test]
@@ -186,7 +185,7 @@ public sealed class LayoutCaseTests
 
         Assert.That(PrintedNumber.In(Label(answer, "[nodes-behind]"))[0].Value, Is.EqualTo(3));
         Assert.That(Details(answer).Findings, Has.One.Contains("per second reached it"));
-        Assert.That(answer.Parts.Assumptions.Single(row => row.Label is "load").Text, Does.Contain(" 3 "));
+        Assert.That(answer.Result.Premises.Single(row => row.Label is "load").Text, Does.Contain(" 3 "));
     }
 
     [Test]
@@ -234,7 +233,7 @@ public sealed class LayoutCaseTests
             "conditions: [{ name: split, liars: [{ twins: { role: consensus, count: 3 }, twin-region: eu-west-1 }], "
                 + "faults: [{ partition: [{ region: eu-west-1 }, rest], during: 20s..80s }] }]");
 
-        Assert.That(Cells(answer, "violation"), Is.EqualTo((string[])["2", "2"]));
+        Assert.That(Cells(answer, "violation"), Is.EqualTo((string[])["0", "2", "0", "2"]));
         Assert.That(answer.Parts.Problems!.Notes, Has.None.Contains("fast"));
         Assert.That(answer.Result.Claims.Select(claim => claim.Code), Has.Member("violation"));
     }
@@ -246,11 +245,11 @@ public sealed class LayoutCaseTests
     private static string Label(Answered answer, string words) =>
         answer.Parts.Problems!.Rows.Single(row => row.Label.Names(words)).Label;
 
-    /// <summary>The cells of the first row of Problems that has some words.</summary>
+    /// <summary>The counts in the first row of "What happened" that has some words.</summary>
     private static string[] Cells(Answered answer, string words)
     {
         KeyTable problems = answer.Parts.Problems!;
         int row = problems.Rows.Index().First(one => one.Item.Label.Names(words)).Index;
-        return [.. problems.Columns.Select(column => column.Cells[row].Text)];
+        return [.. problems.Columns.Select(column => column.Cells[row].Text.Split(" of ")[0])];
     }
 }

@@ -32,7 +32,7 @@ internal static class MarkLegends
             ShownCell.In(table).Select(TextOf).Concat(table.Blocks.SelectMany(block => block.Notes)));
         HashSet<string> marks = [.. Pattern(Mark).Matches($"{table.Caption}\n{shown}").Select(mark => mark.Value)];
         string[] explained = [.. table.Notes.Select(note => Pattern(@"^[^\w']|^[a-z ]+(?=:)").Match(note).Value)];
-        return marks.Except(explained).Select(mark => $"no legend for '{mark}'")
+        return marks.Except([.. explained, "…"]).Select(mark => $"no legend for '{mark}'")
             .Concat(explained.Where(mark => mark.Says(@"^\W") && !marks.Contains(mark))
                 .Select(mark => $"a legend for the unused '{mark}'"));
     }

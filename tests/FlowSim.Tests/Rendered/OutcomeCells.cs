@@ -52,6 +52,7 @@ internal sealed class OutcomeCells(RenderedStudy study)
             .Select(stall => stall.Number("seconds")!.Value).DefaultIfEmpty().Max();
 
         // A stall is told by the stage that caused it, which may have stalled for up to a minute less.
+        if (sample.Findings.Contains("fork")) yield break;
         if (longest > 10 && !shown.Any(length => length.Most > longest - 60)) yield return $"no cell for {longest} s";
     }
 
