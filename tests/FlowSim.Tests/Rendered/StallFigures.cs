@@ -29,7 +29,10 @@ internal sealed class StallFigures(RenderedStudy study)
 
         // A reason goes on with its block, chunk or timeout.
         string reason = Pattern(@"^[^\d.]*").Match(ProblemCounts.CauseOf(stall).Reason ?? "none").Value;
-        return !told.Groups["why"].Success || told.Groups["why"].Value.EndsWith(reason, StringComparison.Ordinal);
+
+        // result.json has one cause for a missing result and for missing chunk data.
+        string why = told.Groups["why"].Value.Replace("supply chunk data", "supply a result");
+        return !told.Groups["why"].Success || why.EndsWith(reason, StringComparison.Ordinal);
     }
 
     private static IEnumerable<string> InFindings(DataSample sample) =>
