@@ -61,11 +61,12 @@ public sealed class StallCaseTests
         Assert.That(result.PartsShown().AffectedBy("crash-loop"), Is.EqualTo(["2"]));
         Assert.That(result.Problems.Single(one => one.Kind is ProblemKind.ExpectationMissed).Status,
             Is.EqualTo(ResultStatus.CheckFailed));
+        Func<RunSymptom, bool> isLoop = one => one.Kind is SymptomKind.CrashLoop;
         foreach (Measurement run in result.Samples[0].Runs)
         {
             Measurement older = run with { Health = run.Health! with { Crashes = [] } };
-            Assert.That(Symptoms.Of(run).Single().Size?.Value, Is.EqualTo(run["chunk-crashes"]));
-            Assert.That(Symptoms.Of(older).Single().Size?.Value, Is.EqualTo(run["chunk-crashes"]));
+            Assert.That(Symptoms.Of(run).Single(isLoop).Size?.Value, Is.EqualTo(run["chunk-crashes"]));
+            Assert.That(Symptoms.Of(older).Single(isLoop).Size?.Value, Is.EqualTo(run["chunk-crashes"]));
             Measurement inFallback = run with { Health = run.Health! with { Fallback = 60 } };
             Measurement joining = run with
             {

@@ -73,7 +73,7 @@ public sealed class TopicPairTests
             Levels = [.. result.Sets.Append("not-run").Select((set, i) => (set, Uplink(i)))],
             Arms = [.. result.Arms.Select((arm, i) => arm with { Factors = [Uplink(i)] })],
             Curve = new("uplink", []),
-        }, "level (with|had) a problem"),
+        }, "level had a problem"),
         [Topic.Estimates] = (result => result with
         {
             ScheduleEstimates =
@@ -180,8 +180,13 @@ public sealed class TopicPairTests
 
     /// <summary>One set has no rival to override, and sets that cannot be ranked have no verdict on divergence.
     /// A curve has no winner to withhold.</summary>
-    private static bool IsValid(int arms, Topic topic, Topic other) =>
-        topic is not Topic.Overrides || (arms > 1 && other is not (Topic.Divergence or Topic.Sweep));
+    private static bool IsValid(int arms, Topic topic, Topic other) => topic switch
+    {
+        Topic.Overrides => arms > 1 && other is not (Topic.Divergence or Topic.Sweep),
+        // The sweep's own sentence is that no level had a problem.
+        Topic.Sweep => other is not (Topic.Symptoms or Topic.Losses),
+        _ => true,
+    };
 
     /// <summary>Pairs take turns in the studies that suit them.</summary>
     private static int ArmsFor(Topic first, Topic second) =>

@@ -61,6 +61,7 @@ public sealed class TourAnswerTests
                 profile: mainnet-2026
                 nodes: { consensus: 7, collection: 0, execution: 0, verification: 0, access: 0 }
                 epoch: { views: 400, target-view-time: 800ms }
+                protocol: { staking-views: 60, dkg-phase-views: 60, safety-threshold: 20 }
                 seeds: [1]
                 duration: 9m
                 upgrade:

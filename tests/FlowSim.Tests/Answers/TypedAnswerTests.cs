@@ -13,7 +13,6 @@ public sealed class TypedAnswerTests
             nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }
             pipeline: { workload: { rate: 0 } }
             seeds: 1..2
-            decides: [diverged-per-upgrade]
             upgrade-study:
               strategies: [hcu, rolling]
               change: { chunks-affected: 30% }
@@ -24,7 +23,7 @@ public sealed class TypedAnswerTests
     public void Results_and_the_details_hold_the_unrounded_estimate()
     {
         ScenarioResult result = Study.Value;
-        Statement statement = ResultText.Of(result);
+        Statement statement = ResultText.Of(result with { HasStudyDefaults = false });
         double nodes = result.Find("diverged-per-upgrade", result.Sets[1])!.Estimate!.Value;
         Assert.That(nodes, Is.Positive);
         Assert.That(Shown(statement.Parts.Results!.Blocks), Is.EqualTo(nodes).Within(1e-9));

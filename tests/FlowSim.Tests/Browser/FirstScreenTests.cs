@@ -61,20 +61,27 @@ public sealed class FirstScreenTests
         Assert.That(await report.Lines("#answer"), Is.EqualTo(parts.Answer));
         Assert.That(await report.Texts("#assumptions dd"), Is.EqualTo(parts.Assumptions.Select(line => line.Text)));
         Assert.That(await report.Texts("#next dt"), Is.EqualTo(parts.Next.Select(line => line.Label)));
-        Assert.That(await report.Texts($"#results {BlockParts}"),
-            Is.Not.Empty.And.EqualTo(parts.Results!.Blocks.SelectMany(TextsOf)));
+        Assert.That(await report.Texts($"#results {BlockParts}"), Is.Empty, "the study names no metric");
         Assert.That(await report.Texts("#problems :is([scope=row], tbody td)"), Is.Not.Empty.And.EqualTo(problems.Rows
             .SelectMany((row, i) => problems.Columns.Select(one => one.Cells[i].Text).Prepend(row.Label))));
         Assert.That(await report.Texts("#problems thead tr:last-child > * + *"),
             Is.EqualTo(problems.Columns.Select(one => one.Heading)));
-        foreach ((string id, KeyTable table) in new[] { ("#results", parts.Results), ("#problems", problems) })
-        {
-            Assert.That(await report.Texts($"{id} h2 small, {id} > p"),
-                Is.EqualTo((string[])[table.Caption, .. table.Sentences, .. table.Notes]));
-        }
+        Assert.That(await report.Texts("#problems h2 small, #problems > p"),
+            Is.EqualTo((string[])[problems.Caption, .. problems.Sentences, .. problems.Notes]));
 
         await report.ChooseTab("Details");
         Assert.That(await report.Texts(BlockParts), Is.Not.Empty.And.EqualTo(said.Appendix.Blocks.SelectMany(TextsOf)));
+    }
+
+    [Test]
+    public async Task The_blocks_of_Results_are_those_of_the_composer()
+    {
+        KeyTable results = ResultText.Of(ResultOf("comparison")).Parts.Results!;
+        await using OpenReport report = await Open("comparison");
+        Assert.That(await report.Texts($"#results {BlockParts}"),
+            Is.Not.Empty.And.EqualTo(results.Blocks.SelectMany(TextsOf)));
+        Assert.That(await report.Texts("#results h2 small, #results > p"),
+            Is.EqualTo((string[])[results.Caption, .. results.Sentences, .. results.Notes]));
     }
 
     [TestCase("divergence", "[crash-loop]", "diverge")]
@@ -91,16 +98,16 @@ public sealed class FirstScreenTests
         {
             await report.Page.EvaluateExpressionAsync(FormattableString.Invariant($"{counts}[{index}].click()"));
             Assert.That(await report.Texts(".chapter.trouble"), Has.Some.Contain(told));
-            Assert.That(await report.Text("#chapters code"), Does.Contain($"--set {set}"));
+            Assert.That(await report.Text("#chapters code"), Does.Match($"(--set |@){set}"));
             await report.ChooseTab("Answer");
         }
     }
 
     [Test]
-    public async Task A_halt_is_in_Problems_and_in_the_chart()
+    public async Task A_halt_is_in_the_table_and_in_the_chart()
     {
         await using OpenReport report = await Open("halt");
-        Assert.That(await report.Texts("#problems tr:has(.bad)"), Has.One.EndWith("[halt]10"));
+        Assert.That(await report.Texts("#problems tr:has(.bad)"), Has.One.EndWith("[halt]10 of 10"));
         Assert.That(await report.Texts("svg.chart:has(.halt) text.bad"), Has.One.StartWith("halted in 10 of 10"));
     }
 

@@ -67,10 +67,10 @@ public sealed class LayoutTests
     {
         // The main picture differs by study, so its own tests check its titles.
         [MainPicture.Name] = [],
-        ["run"] = ["time since the start of the run (s)", "block height"],
+        ["run"] = ["simulated time (s)", "block height"],
         ["decides"] = ["median finality latency (s)"],
         ["finality"] = ["finality latency (s)", "percentile"],
-        ["view-duration"] = ["simulated time (s)", "view duration (s)"],
+        ["view-duration"] = ["simulated time (s)", "mean view time (s)"],
         ["controller-error"] = ["simulated time (s)", "schedule error (s)"],
         ["controller"] = ["View time (s", "Schedule error (s", "Controller terms (s"],
         ["compare"] = ["difference in median finality latency (s)"],

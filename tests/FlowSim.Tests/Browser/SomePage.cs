@@ -14,7 +14,10 @@ internal static class SomePage
 
     /// <summary>The metrics that are 0 in a run without symptoms.</summary>
     private static readonly MetricDefinition[] Harmful =
-        [WindowMetrics.Halted, .. Harm.All.SelectMany(harm => harm.Metrics)];
+    [
+        WindowMetrics.Halted, WindowMetrics.MissedEpoch, DivergenceMetrics.ScriptsRefused,
+        .. Harm.All.SelectMany(harm => harm.Metrics),
+    ];
 
     /// <summary>Three sets under ten seeds: 202,500 values.</summary>
     public static PageScenario Comparison => field ??= Compared(["base", "steady", "late"], [], views: 2_250);

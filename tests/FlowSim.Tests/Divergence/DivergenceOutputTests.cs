@@ -32,8 +32,11 @@ public sealed class DivergenceOutputTests
     [Test]
     public void A_recount_of_the_cases_equals_the_printed_table_and_the_rates_file()
     {
-        string[] table = [.. output.Split('\n').SkipWhile(line => line is not "execution nodes").Skip(1)
-            .TakeWhile(line => !line.Contains("distinct nodes"))];
+        // The table is too wide for one block, so the second has the last strategy.
+        string[][] blocks = [.. output.Split("\nexecution nodes\n").Skip(1)
+            .Select(block => block.Split('\n').TakeWhile(line => !line.Contains("distinct nodes")).ToArray())];
+        IEnumerable<string> table = blocks[0].Zip(blocks[1],
+            (left, right) => left + Regex.Match(right, @" {2,}(≥ )?(\d+/|-|see).*").Value);
         string[] kinds = [];
         List<string> shown = [];
         foreach (string line in table)

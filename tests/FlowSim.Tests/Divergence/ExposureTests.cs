@@ -58,8 +58,9 @@ public sealed class ExposureTests
             Is.EqualTo((string[])["restores", "joins", "other starts"]));
         Assert.That(kinds.Rows.Skip(1).Sum(row => double.Parse(row[1].TrimStart('≥'),
             CultureInfo.InvariantCulture)), Is.EqualTo(diverged / 4.0).Within(0.11), "the rows add up");
-        Assert.That(answer.Text, Does.Contain(Prose.Say($"{risk * exposed.Length:0} of {exposed.Length} ").Text)
-            .And.Not.Contain("rejoin"));
+        Assert.That(answer.Table.Blocks.RowsOf(ExposureMetrics.Risk.Metric.Name)[0].Value,
+            Does.Contain(Prose.Say($"{risk * exposed.Length:0} of {exposed.Length}").Text));
+        Assert.That(answer.Text, Does.Not.Contain("rejoin"));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "risk-per-start.svg")),
             Does.Contain("formula").And.Contain("1 min").And.Contain("1 d"));
         Assert.That(tiny.Html().GetProperty("overview").All("charts").Select(chart => chart.Text("kind")),

@@ -56,7 +56,7 @@ public sealed class StudyVerdictTests
         Assert.That(answer, Does.StartWith("Nodes diverged with hcu:")
             .And.Contain("\nNo node diverged with protocol-version (not in flow-go)"));
         Assert.That(tiny.PartsShown().Answer, Is.EqualTo(answer.Split('\n')));
-        Assert.That(ResultText.Of(tiny.LastResult!).Appendix.Blocks[0].Rows[1].Verdict, Is.EqualTo("better"));
+        Assert.That(output, Does.Match(@"(?m)^ +protocol-version.* better$"));
         Assert.That(output, Does.Contain("All verdicts are final"));
         string[] formats = [output, File.ReadAllText(Path.Combine(tiny.Derived, "divergence.md"))];
         Assert.That(formats.Select(Wording.Flat), Has.All.Contain(Wording.Flat(answer)));

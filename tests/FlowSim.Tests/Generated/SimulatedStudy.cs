@@ -8,7 +8,8 @@ namespace FlowSim.Tests.Generated;
 internal sealed class SimulatedStudy
 {
     /// <summary>The studies whose text is checked. Each of the others has only one test.</summary>
-    private static readonly HashSet<AnyStudy> Shared = [.. RenderedTextTests.AllSeeds.Select(AnyStudy.Of)];
+    private static readonly HashSet<AnyStudy> Shared =
+        [.. RenderedTextTests.AllSeeds.Select(AnyStudy.Of), AnyStudy.DecidedStall, AnyStudy.DecidedUpgrade];
 
     private static readonly ConcurrentDictionary<AnyStudy, Lazy<SimulatedStudy>> Simulated = [];
 

@@ -79,7 +79,7 @@ public sealed class OutcomePropertyTests
     ];
 
     private static string Fault(Choices draw) => Map(
-        $"{draw.Pick("crash", "pause")}: {{ role: {draw.Pick(Roles)}, share: {draw.Pick("50%", "100%")} }}",
+        $"{draw.Pick("crash", "pause")}: {{ role: {draw.Pick(Roles)}, {draw.Pick("count: 1", "share: 100%")} }}",
         $"during: 40s..{draw.Pick("55s", "80s", "130s", "")}");
 
     private static string[] Script(Choices draw) =>

@@ -99,8 +99,8 @@ public sealed class AnswerFigureTests
 
     private static RenderedStudy Study(int seed) => SimulatedStudy.Of(seed switch
     {
-        Stall => AnyStudy.Of(seed).Deciding("wait-to-finality-p50"),
-        Upgrade => AnyStudy.Of(seed).Deciding("diverged-execution-share"),
+        Stall => AnyStudy.DecidedStall,
+        Upgrade => AnyStudy.DecidedUpgrade,
         _ => AnyStudy.Of(seed),
     }).Rendered;
 

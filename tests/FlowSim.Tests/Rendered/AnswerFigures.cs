@@ -69,7 +69,8 @@ internal sealed class AnswerFigures(RenderedStudy study)
     {
         string text = FiguresOf(sentence);
         IEnumerable<string> counts =
-            Pattern(Ratio).Matches(text).Where(one => !IsCounted(one)).Select(one => one.Value);
+            Pattern(Ratio).Matches(text).Where(one => !IsCounted(one) && !study.TellsShortStalls(sentence))
+                .Select(one => one.Value);
         IEnumerable<string> values = AmountsIn(Pattern(Ratio).Replace(text, ""))
             .Where(one => !ShownAmounts.Concat(DetailedAmounts).Any(one.Matches) && !IsInput(one))
             .Select(one => one.Text);

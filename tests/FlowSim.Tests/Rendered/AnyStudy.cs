@@ -38,8 +38,12 @@ internal sealed record AnyStudy(string Yaml, string Command = "run", bool Compar
 
     public static AnyStudy Of(int seed) => Turns[seed % Kinds](seed / Kinds);
 
-    /// <summary>The same study with a primary metric, so that it has Results.</summary>
-    public AnyStudy Deciding(string metric) => this with { Yaml = $"{Yaml.TrimEnd()}\n    decides: [{metric}]\n" };
+    /// <summary>Two of the studies with a primary metric, so that they have Results.</summary>
+    public static AnyStudy DecidedStall => Of(8).Deciding("wait-to-finality-p50");
+
+    public static AnyStudy DecidedUpgrade => Of(31).Deciding("diverged-execution-share");
+
+    private AnyStudy Deciding(string metric) => this with { Yaml = $"{Yaml.TrimEnd()}\n    decides: [{metric}]\n" };
 
     /// <summary>A scenario file with these keys.</summary>
     public static string FileOf(string[] keys, string profile = Mainnet) =>

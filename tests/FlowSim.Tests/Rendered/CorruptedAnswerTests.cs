@@ -16,7 +16,7 @@ public sealed class CorruptedAnswerTests
     private const int TradeOff = -1, Rejoins = -2;
 
     [TestCase(Upgrade, @"\[crash-loop\]", "[halt]", "the rows are")]
-    [TestCase(Upgrade, "^2(?= of 2$)", "1", "wrong count 1 of halt")]
+    [TestCase(Upgrade, "^2(?= of 2$)", "1", "wrong count 1 of 2 of halt")]
     [TestCase(Upgrade, "^1(?= of 2$)", "2", "wrong count of the cause")]
     [TestCase(Upgrade, "^rolling$", "protocol-version", "no column for halt")]
     [TestCase(Stall, "^cause: .*", "cause: a refused chunk", "wrong count of the cause")]
@@ -24,7 +24,7 @@ public sealed class CorruptedAnswerTests
     [TestCase(Stall, "up to ", "up to 1", "wrong size")]
     [TestCase(Conditions, "(?<=^. of )2$", "6", "wrong total")]
     [TestCase(Conditions, ".* fails .*", "", "no note says")]
-    [TestCase(Swapped, "^1(?= of .$)", "0", "wrong count 0 of outage")]
+    [TestCase(Swapped, "^1(?= of .$)", "0", "wrong count 0 of 1 of outage")]
     public void Problems_with_other_codes_counts_or_causes_fail(int seed, string from, string to, string violation) =>
         AssertBreaks(LayoutRule.ProblemCounts, Corrupted(seed, from, to), violation);
 
@@ -172,8 +172,8 @@ public sealed class CorruptedAnswerTests
     {
         TradeOff => BlockCaseTests.TradeOff,
         Rejoins => BlockCaseTests.Rejoins,
-        Stall => SimulatedStudy.Of(AnyStudy.Of(seed).Deciding("wait-to-finality-p50")).Rendered,
-        Upgrade => SimulatedStudy.Of(AnyStudy.Of(seed).Deciding("diverged-execution-share")).Rendered,
+        Stall => SimulatedStudy.Of(AnyStudy.DecidedStall).Rendered,
+        Upgrade => SimulatedStudy.Of(AnyStudy.DecidedUpgrade).Rendered,
         _ => SimulatedStudy.Of(AnyStudy.Of(seed)).Rendered,
     };
 

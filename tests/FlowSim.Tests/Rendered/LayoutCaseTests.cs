@@ -44,7 +44,7 @@ public sealed class LayoutCaseTests
             "decides: [wait-to-finality-p50]",
             "sweep: { cruise-ctl-max-view-duration: [400ms, 450ms, 500ms, 550ms, 600ms, 620ms, 910ms] }");
 
-        Assert.That(Cells(answer, "[off-schedule]"), Is.EqualTo(Enumerable.Repeat("2", 6)));
+        Assert.That(Cells(answer, "[off-schedule]"), Is.EqualTo(Enumerable.Repeat("2", 6).Append("0")));
         Assert.That(TextSearch.Pattern(@"of (?<m>\d+) runs").Matches(answer.Text).Select(count => count.Whole("m")),
             Is.Not.Empty.And.All.EqualTo(2));
     }

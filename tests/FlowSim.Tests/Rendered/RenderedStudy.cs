@@ -86,6 +86,10 @@ internal sealed record RenderedStudy(
         from item in list.Groups["item"].Captures
         select (list.Groups["heading"].Value, item.Value);
 
+    /// <summary>Without a metric, a stall's runs include those in which it was too short to be a finding.</summary>
+    public bool TellsShortStalls(string sentence) =>
+        !Yaml.Says("decides:|limits:") && sentence.Says("^[A-Z][a-z]+ (stalled|paused) for");
+
     /// <param name="results">The results folder of the scenario <c>tiny</c> in <c>s.yaml</c>.</param>
     public static RenderedStudy Read(string results, string terminal, string details)
     {

@@ -57,25 +57,28 @@ public sealed class CruiseSessionTests
         JsonElement[] conditions = tiny.Html().GetProperty("overview").All("charts")[0].All("conditions");
         Assert.That(conditions.Select(one => one.Text("name")),
             Is.EqualTo((string[])["outage", "base case", "tenth-offline"]));
-        foreach (JsonElement set in conditions[0].All("sets"))
+        foreach (JsonElement set in conditions[0].All("lines"))
         {
-            double[] errors = Known(set.All("errors"));
+            double[] errors = Heights(set);
             double overshoot = tiny.Result().All("estimates").Single(one =>
                     (one.Text("metric"), one.Text("condition"), one.Text("set"))
-                    == ("overshoot", "outage", set.Text("set")))
+                    == ("overshoot", "outage", set.Text("name")))
                 .GetProperty("estimate").GetProperty("value").GetDouble();
             Assert.That(errors.Max(), Is.EqualTo(60).Within(5), "the outage's length");
             Assert.That(-errors.Min(), Is.EqualTo(overshoot).Within(1.5));
             Assert.That(errors[^1], Is.Zero.Within(Recovery.BandSeconds));
         }
 
-        Assert.That(Known(conditions[1].All("sets")[0].All("viewTimes")).Average(), Is.EqualTo(0.8).Within(0.02));
+        JsonElement viewTimes = conditions[1].All("below")[0].All("lines").First(line => line.Text("name") is not "");
+        Assert.That(Heights(viewTimes).Average(), Is.EqualTo(0.8).Within(0.02));
         JsonElement single = tiny.Html().All("pictures").Single(one => one.Text("kind") is "controller");
         Assert.That(single.Text("scenario"), Is.EqualTo("tiny@outage"));
         JsonElement seed = single.All("seeds")[0];
         int late = Array.FindLastIndex(Known([.. seed.All("sets")[0].All("values")[1].EnumerateArray()]),
             milliseconds => Math.Abs(milliseconds) > 2_000);
         Assert.That(late, Is.InRange(ControllerRuns.ViewsAtFirst, seed.GetProperty("until").GetInt32()));
+
+        static double[] Heights(JsonElement line) => [.. line.All("points").Select(point => point[1].GetDouble())];
 
         static double[] Known(JsonElement[] values) =>
             [.. values.Where(one => one.ValueKind is JsonValueKind.Number).Select(one => one.GetDouble())];

@@ -19,8 +19,8 @@ public sealed class RunCommandTests
             {
                 "all-runs.csv", "answer.png", "answer.svg", "controller-error.png", "controller-error.svg",
                 "controller.png", "controller.svg", "decides.png", "decides.svg", "estimates.csv", "finality.png",
-                "finality.svg", "result.json", "run.png", "run.svg", "runs.csv", "summary.md", "view-duration.png",
-                "view-duration.svg", "views.csv",
+                "finality.svg", "result.json", "rollout-impact.png", "rollout-impact.svg", "run.png", "run.svg",
+                "runs.csv", "summary.md", "view-duration.png", "view-duration.svg", "views.csv",
             }));
             Assert.That(tiny.DerivedFiles().Values, Has.All.Not.Empty);
             Assert.That(File.ReadLines(Path.Combine(tiny.Derived, "runs.csv")).Count(), Is.EqualTo(5));

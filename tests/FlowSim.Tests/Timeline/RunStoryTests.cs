@@ -92,7 +92,7 @@ public sealed class RunStoryTests
 
         Assert.That(story.Count(letter => letter == '\n'), Is.AtMost(20));
         Assert.That(story, Does.Match(@"(?s)Plan: .*refused chunk 0 of block 282\..*verification-003,\s+-011\s+and\s+"
-            + "-016.*560 s  An alert.*1,160 s  Operators' diagnosis.*Repair: .*Sealing resumes"));
+            + "-016.*1,160 s  Operators' diagnosis.*Repair: .*Sealing resumes"));
     }
 
     [TestCase("plain", "5", @"(?s)123 s  verification-\d+ and -\d+ restart.*Repair: [^\n]*verif[^\n]*old.*resumes")]

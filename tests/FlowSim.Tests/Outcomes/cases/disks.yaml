@@ -1,5 +1,5 @@
 # opens: The sets differ most in
-# says: A lower finality latency on a slower network is no gain
+# says: median finality latency was [^ ]+ s with fast, and [^ ]+ s with slow
 format: 2
 scenarios:
   - name: disks

@@ -18,7 +18,8 @@ public sealed class SweepAnswerTests
     {
         Statement said = ResultText.Of(Simulate.Yaml(Text(keys)).Scenarios[0]);
         AnswerParts parts = said.Parts;
-        string[] printed = [.. Latencies(said.Appendix.Blocks[0].Rows.Select(row => row.Value))];
+        string[] printed =
+            [.. Latencies(said.Appendix.Blocks.SelectMany(block => block.Rows, (_, row) => row.Value))];
         Assert.That(Latencies(parts.Answer).ToArray(), Is.Not.Empty.And.Unique.And.SubsetOf(printed));
         Assert.That(Regex.Count(string.Join(' ', parts.Answer), "lowest"), Is.AtMost(1));
     }

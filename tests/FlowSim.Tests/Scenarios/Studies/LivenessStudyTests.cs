@@ -30,9 +30,9 @@ public sealed class LivenessStudyTests
         Assert.That(new[] { few, many }.Select(run => (run["halted"], run["next-epoch-missed"])),
             Has.All.EqualTo((0d, 0d)));
         Statement statement = ResultText.Of(result);
-        Assert.That(statement.Conclusion, Does.StartWith("Under protocol-version (not in flow-go), finalization showed "
-            + "no stall with 15% late (compressed runs can miss one), and lost its quorum for 24 h with 43% late."));
-        Assert.That(statement.Key!.Rows.Select(row => row[4]), Is.EqualTo(["no stall seen", "stalls 24 h"]));
+        Assert.That(statement.Conclusion, Does.StartWith(
+            "Finalization stalled for 24 h at late operators 43%, because consensus lost its quorum"));
+        Assert.That(statement.Answer, Does.Not.Match("(?i)nothing stalled"));
         Assert.That(statement.Details, Has.One.Contains("'time-compression: 1' under 'upgrade-study'")
             .And.One.Contains($"--set {Quote.Argument(few.Key.Set)} --seed 1"));
         Assert.That(many["execution-paused"], Is.Null, "it would be the simulated 10 min");
@@ -59,7 +59,7 @@ public sealed class LivenessStudyTests
         Statement statement = ResultText.Of(Result(
             $"strategies: [rolling], {Compatible}, rollout: {{ roles: [consensus], waves: 1, wait-for: caught-up }}",
             "sweep: { phase: [staking, dkg] }"));
-        Assert.That(statement.Conclusion, Does.StartWith("Epoch fallback mode began with phase=dkg")
+        Assert.That(statement.Conclusion, Does.StartWith("Epoch fallback mode began in 1 of 1 run with phase=dkg")
             .And.Contain("The next epoch started with phase=staking."));
         Assert.That(statement.Parts.Problems!.Columns.Select(column => column.Heading),
             Is.EqualTo(["phase=staking", "phase=dkg"]));

@@ -108,7 +108,7 @@ public sealed class StudyConditionTests
         Assert.That(Cell("early", Own), Is.GreaterThan(Cell("calm", Own)));
         Assert.That(0.95 * Cell("calm", Own) + 0.05 * Cell("early", Own),
             Is.EqualTo(Cell("calm", "value")).Within(1e-6));
-        Assert.That(Answered.Of(tiny, "--scenario", "s@early").Parts.Answer, Has.One.Contains("under 'early'"));
+        Assert.That(Answered.Of(tiny, "--scenario", "s@early").Parts.Answer, Has.One.Contains("(down for "));
     }
 
     [Test]
