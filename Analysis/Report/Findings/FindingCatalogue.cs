@@ -87,7 +87,7 @@ public static class FindingCatalogue
             + "wrong clocks left runs off schedule by over 10% of their length (`value`), or runs that are too short "
             + "for a drift lost that much outside temporary disturbances.")
         {
-            Rank = OutcomeRank.Degraded, Clause = HarmFindings.RanOffSchedule,
+            Rank = OutcomeRank.Degraded, Clause = HarmFindings.RanOffSchedule, Ending = HarmFindings.WorstDrift,
             KindOf = one => one.Evidence.Cause + one.Evidence.Metric,
         },
         new(OverrideText.Code, null, Critical, OverrideText.Findings, OverrideText.Say,

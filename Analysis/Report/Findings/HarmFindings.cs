@@ -42,6 +42,15 @@ internal static class HarmFindings
         return $"the epoch ran at a mean rate that ends it {ProblemLabels.LargestShare(some)} {side}";
     }
 
+    /// <summary>The drift is pooled over a set's runs, which would hide a much worse one. Empty without one.</summary>
+    public static string WorstDrift(Occurrence[] some)
+    {
+        double worst = some[0].Runs.Select(run => Math.Abs(run.Health?.Drift ?? 0)).DefaultIfEmpty().Max();
+        return some[0] is { Size: null, Evidence.Value: { } mean } && worst > Outcomes.SizeFactor * Math.Abs(mean)
+            ? $", and by {MetricFormatter.Percent(worst)} in the worst run"
+            : "";
+    }
+
     /// <summary>Finds the sets that cannot hold the target view time, or do not return to their schedule.</summary>
     /// <remarks>Near a set's limit only some runs drift, and short runs give no estimate.</remarks>
     public static IEnumerable<Occurrence> OffSchedule(ScenarioResult result) =>

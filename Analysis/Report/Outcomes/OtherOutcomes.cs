@@ -25,15 +25,15 @@ internal static class OtherOutcomes
         { Rank = OutcomeRank.FailedPlan };
 
     public static readonly FindingRule Stall =
-        OfStalls("Longest stall", "stalled", run => RunStalls.Longest(run, isPlanned: false)) with
+        OfStalls("Longest stall", "stalled", result => DetectLongest(result, isPlanned: false)) with
         { Absence = "nothing stalled" };
 
     /// <summary>The longest stall would hide those of other stages that have their own cause.</summary>
     private static readonly FindingRule[] OtherStalls = [.. Enum.GetValues<StalledStage>()
-        .Select(stage => OfStalls("Longest other stall", "stalled", run => LongestBeside(run, stage)))];
+        .Select(stage => OfStalls("Longest other stall", "stalled", result => DetectBeside(result, stage)))];
 
     public static readonly FindingRule Pause =
-        OfStalls("Longest planned pause", "paused", run => RunStalls.Longest(run, isPlanned: true)) with
+        OfStalls("Longest planned pause", "paused", result => DetectLongest(result, isPlanned: true)) with
         {
             Reason = some => some[0].Longest!.IsAtBoundary ? ", as planned at the activation" : ", as planned",
             Ending = null,
@@ -82,8 +82,9 @@ internal static class OtherOutcomes
                 run[FailedScriptCount]!.Value, Notation.Count, run.Clock is null ? Bound.None : Bound.AtLeast))),
         });
 
-    private static FindingRule OfStalls(string label, string verb, Func<Measurement, RunStall?> stallOf) =>
-        Rule(label, result => DetectStalls(result, stallOf)) with
+    private static FindingRule OfStalls(
+        string label, string verb, Func<ScenarioResult, IEnumerable<Occurrence>> detect) =>
+        Rule(label, detect) with
         {
             Rank = OutcomeRank.Stall,
             Size = new OutcomeSize(null, "for "),
@@ -95,11 +96,23 @@ internal static class OtherOutcomes
             CanShow = run => run.Disruptions is not null && !RealLengths.MayHideBackOff(run),
         };
 
+    private static IEnumerable<Occurrence> DetectLongest(ScenarioResult result, bool isPlanned) =>
+        DetectStalls(result, run => RunStalls.Longest(run, isPlanned));
+
+    /// <summary>With a metric, the findings on stalls of a minute or more are enough.</summary>
+    private static IEnumerable<Occurrence> DetectBeside(ScenarioResult result, StalledStage stage)
+    {
+        if (result.NamesMetric) return [];
+        IEnumerable<FindingScope> told = DetectLongest(result, isPlanned: false)
+            .Where(one => one.Longest!.Stage == stage).Select(one => one.Scope);
+        return DetectStalls(result, run => LongestBeside(run, stage)).ExceptBy(told, one => one.Scope);
+    }
+
     private static RunStall? LongestBeside(Measurement run, StalledStage stage)
     {
-        if (RunStalls.Longest(run, isPlanned: false) is not { } longest || longest.Stage == stage) return null;
-        return RunStalls.Told(run, isPlanned: false)
-            .Where(one => one.Stage == stage && one.Cause?.Cause != longest.Cause?.Cause)
+        RunStall? longest = RunStalls.Longest(run, isPlanned: false);
+        return RunStalls.Told(run, isPlanned: false).Where(one => one.Stage == stage)
+            .Where(one => longest!.Stage == stage || one.Cause?.Cause != longest.Cause?.Cause)
             .MaxBy(one => one.Length.Seconds.Value);
     }
 

@@ -35,6 +35,9 @@ internal static class MainPicture
         Outcomes outcomes = new(labelled, FindingCatalogue.Of(labelled, isShort: true));
         if (outcomes.Told is [{ Rule.Rank: <= OutcomeRank.Divergence }, ..] && result.Divergence is not null)
             return DivergencePicture.Draw(result, runs);
+
+        // A halt has no wait to draw, and the other charts mark it.
+        if (outcomes.Told is [{ Rule.Rank: OutcomeRank.Halt }, ..]) return null;
         if (outcomes.Told is [] && new OutcomeAnswer(outcomes).ComparesMetrics && result.Divergence is null)
             return null;
         if (!result.IsDisturbed || WaitQuantile.Find(result) is not [_, var tail]) return null;

@@ -19,7 +19,7 @@ internal static class LoadText
         return new Claims(Topic.Load)
         {
             Conclusion = Leads(result) ? conclusion : null,
-            Details = [conclusion is null || Leads(result) ? null : Say($"Base case: {conclusion}")],
+            Details = conclusion is null || Leads(result) ? [] : ByCondition(result, conclusion),
             Caveats =
                 [("capacity", "Capacities follow from assumed processing times; put measured ones under "
                     + "'processing'.")],
@@ -71,6 +71,17 @@ internal static class LoadText
         return sets is [var only] ? Outcome(metric => Typical(result, only, metric)) : Threshold(result, sets);
     }
 
+    /// <summary>The base case's conclusion, and then how the only set fares under each condition.</summary>
+    private static IEnumerable<Prose?> ByCondition(ScenarioResult result, Prose conclusion)
+    {
+        yield return Say($"Base case: {conclusion}");
+        foreach (ScopedRuns there in result.Samples.Where(one => result.Sets is [_] && one.Scope.Condition is not null))
+        {
+            if (Outcome(metric => Typical(result, there, metric)) is { } outcome)
+                yield return Say($"Condition '{there.Scope.Condition}': {outcome}");
+        }
+    }
+
     /// <summary>Between which peak rates overloads begin; null if a higher rate has none.</summary>
     private static Prose? Threshold(ScenarioResult result, ScopedRuns[] byRate)
     {
@@ -95,5 +106,7 @@ internal static class LoadText
     private static double? PeakRate(ScopedRuns set) => set.Runs.Max(run => run.Health?.Load?.PeakRate);
 
     private static Bounded? Typical(ScenarioResult result, ScopedRuns set, MetricDefinition metric) =>
-        result.Find(metric.Name, set.Scope.Set!)?.Estimate is { } median ? new(median.Value, median.Censoring) : null;
+        result.Find(metric.Name, set.Scope.Set!, set.Scope.Condition)?.Estimate is { } median
+            ? new(median.Value, median.Censoring)
+            : null;
 }

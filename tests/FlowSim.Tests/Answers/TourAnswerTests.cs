@@ -61,7 +61,7 @@ public sealed class TourAnswerTests
                 profile: mainnet-2026
                 nodes: { consensus: 7, collection: 0, execution: 0, verification: 0, access: 0 }
                 epoch: { views: 400, target-view-time: 800ms }
-                protocol: { staking-views: 60, dkg-phase-views: 60, safety-threshold: 20 }
+                protocol: { staking-views: 60, dkg-phase-views: 60, safety-threshold: 20, extension-views: 100 }
                 seeds: [1]
                 duration: 9m
                 upgrade:
@@ -104,6 +104,8 @@ public sealed class TourAnswerTests
     private static string Printed(string scenario, params string[] options)
     {
         using Tiny tiny = new(scenario);
-        return Regex.Replace(tiny.AsTyped("run", options).Output, @"\s+", " ");
+        (_, string output, string error) = tiny.AsTyped("run", options);
+        Assert.That(output, Is.Not.Empty, error);
+        return Regex.Replace(output, @"\s+", " ");
     }
 }

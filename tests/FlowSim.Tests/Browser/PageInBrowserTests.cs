@@ -200,7 +200,8 @@ public sealed class PageInBrowserTests
     {
         await using OpenReport report = await Open("comparison");
         byte[] printed = await report.Page.PdfDataAsync(new PdfOptions { PreferCSSPageSize = true });
-        Assert.That(System.Text.Encoding.Latin1.GetString(printed).Split("MediaBox"), Has.Length.EqualTo(2));
+        Assert.That(System.Text.Encoding.Latin1.GetString(printed).Split("MediaBox"), Has.Length.EqualTo(2),
+            await report.Text("main"));
     }
 
     [Test]

@@ -47,7 +47,7 @@ public sealed class OutcomePropertyTests
         let run = cell.Run!.Value
         let story = Wording.Flat(tiny.AsTyped("explain", "--set", run.Set, "--seed", Text((int)run.Seed)).Output)
         let length = cell.Text.TrimStart('≥').Split(" (")[0]
-        where !story.Says("halted at") // Such a story leaves out lesser stalls.
+        where !story.Says("halted at|events? omitted") // Such a story leaves out lesser stalls.
         where !story.Says($"(for|after|another) (at least )?{length}")
             || (row.Label.Says("pause") && !story.Says("paused"))
         select $"{row.Label} {cell.Text}: {story}";

@@ -17,7 +17,7 @@ internal sealed class AnswerFigures(RenderedStudy study)
     private const string NoFigure =
         @"[\d,]+ (more )?(seeds?|others?|sets?|metrics?|strategies|conditions|expectations)\b"
         + @"|use at least \d+|or \d+ to show|\d+% CI|\d+ of (?=\d+ expectations)|\S+=\S+| -\d{3}\b(?![.%])"
-        + @"|(?<=diverged|per upgrade) over \S+ \w+";
+        + @"|(?<=diverged|per upgrade) over \S+ \w+|by \d+% in the worst run";
 
     private const string LackOfSeeds = @"seeds? (cannot|may not|can tell)|too few seeds|with \d+ seeds?\b";
 
@@ -124,7 +124,7 @@ internal sealed class AnswerFigures(RenderedStudy study)
         }
 
         if (!sentence.Says(@"in (at least )?\d+ of \d+ (run|upgrade)|% of runs|halted runs")) yield break;
-        if (sentence.Says("expectation")) yield break;
+        if (sentence.Says("expectation") || study.TellsShortStalls(sentence)) yield break;
         IEnumerable<KnownHarm> harms = KnownHarm.All.Where(harm => sentence.Says(harm.Words));
         // Crashes on a diverged state are that divergence.
         foreach (KnownHarm harm in sentence.Says("diverged state") ? harms : harms.Take(1))

@@ -88,7 +88,7 @@ internal sealed record RenderedStudy(
 
     /// <summary>Without a metric, a stall's runs include those in which it was too short to be a finding.</summary>
     public bool TellsShortStalls(string sentence) =>
-        !Yaml.Says("decides:|limits:") && sentence.Says("^[A-Z][a-z]+ (stalled|paused) for");
+        !Yaml.Says("decides:|limits:|map:") && sentence.Says("^[A-Z][a-z]+ (stalled|paused) for");
 
     /// <param name="results">The results folder of the scenario <c>tiny</c> in <c>s.yaml</c>.</param>
     public static RenderedStudy Read(string results, string terminal, string details)
