@@ -27,7 +27,8 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
 
         IEnumerable<string> swept = result.Sets.Where(set => result.LevelsOf(set).Any());
         ParameterSweep sweep = new(levels[0].Factor, [.. swept.OrderBy(set => result.LevelsOf(set).First().Number)]);
-        if (result.Decision is not { } decision || result.Limits.Count == 0) return result with { Sweep = sweep };
+        if (result.Decision is not { } decision || judged.Shortlist is not { Limits.Count: > 0 })
+            return result with { Sweep = sweep };
 
         sweep = sweep.WithRange(decision, result.Sets[0]);
         IReadOnlyList<JudgedThere> worlds = judged.WithDefaultMetric().Worlds;

@@ -29,7 +29,12 @@ internal static class ContrastText
             Claim.Differs => change.MeanDifference > 0 ? "higher" : "lower",
             Claim.Undecided => OpenWord(change),
             Claim.Incomplete => "censored",
-            var plain => CompareTable.Name(plain),
+            Claim.Better => "better",
+            Claim.Worse => "worse",
+            Claim.Equivalent => "equivalent",
+            Claim.Identical => "identical",
+            Claim.NotMeasured => "not measured",
+            _ => throw new ArgumentOutOfRangeException(nameof(contrast)),
         };
     }
 

@@ -31,6 +31,10 @@ public sealed class ThresholdTests
         Has.ItemAt(0).EqualTo("Against 7:").And.ItemAt(1).Match(@"local timeouts: 300\b.* \(likely worse\)$"));
 
     [Test]
+    public void The_costs_are_named_also_if_no_level_breaks_the_limit() =>
+        Assert.That(Parts("9 8 7").Answer, Has.One.StartsWith("Against 7"));
+
+    [Test]
     public void A_metric_that_only_a_limit_names_has_the_limits_verdict() => Assert.That(
         Parts("9 7? 6!").Results!.Blocks[^1].Rows.Select(row => (row.Key!.Metric, row.Verdict)),
         Is.EqualTo([(Lost, "meets limit"), (Lost, "may break limit"), (Lost, "breaks limit")]));

@@ -59,7 +59,7 @@ public sealed class TourAnswerTests
               - name: switchover
                 question: Do all nodes upgrade?
                 profile: mainnet-2026
-                nodes: { consensus: 7, collection: 0, execution: 0, verification: 0, access: 0 }
+                nodes: { consensus: 7, collection: 1, execution: 2, verification: 3, access: 1 }
                 epoch: { views: 400, target-view-time: 800ms }
                 protocol: { staking-views: 60, dkg-phase-views: 60, safety-threshold: 20, extension-views: 100 }
                 seeds: [1]

@@ -15,7 +15,7 @@ internal static class SomePage
     /// <summary>The metrics that are 0 in a run without symptoms.</summary>
     private static readonly MetricDefinition[] Harmful =
     [
-        WindowMetrics.Halted, WindowMetrics.MissedEpoch, DivergenceMetrics.ScriptsRefused,
+        WindowMetrics.Halted, WindowMetrics.MissedEpoch, DivergenceMetrics.ScriptsRefused, ProcedureObserver.Overrun,
         .. Harm.All.SelectMany(harm => harm.Metrics),
     ];
 

@@ -105,7 +105,8 @@ public sealed class StudyVerdictTests
 
         string[] sets = tiny.Result().Texts("sets");
         tiny.Call("compare", "--sets", $"{sets[0]},{sets[^1]}");
-        Assert.That(tiny.Result().Text("answer"), Does.StartWith("Nodes ran the wrong rules"), "two lines, with one level each");
+        Assert.That(tiny.Result().Text("answer"), Does.StartWith("Nodes ran the wrong rules"),
+            "two lines, with one level each");
     }
 
     [Test]

@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Divergence;
 using FlowSim.Tests.Restarting;
 
 namespace FlowSim.Tests.Generated;

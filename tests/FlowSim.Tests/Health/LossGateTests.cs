@@ -135,7 +135,7 @@ public sealed class LossGateTests
     {
         Measurement run = Measured(CutOff("70s..90s"));
         Assert.That(run["tx-refused"],
-            Is.AtLeast(run["tx-unfinished"]).And.GreaterThan(run.Health!.Fates!.FailedShare));
+            Is.AtLeast(run["tx-unfinished"]!.Value).And.GreaterThan(run.Health!.Fates!.FailedShare));
     }
 
     private static string CutOff(string during) =>

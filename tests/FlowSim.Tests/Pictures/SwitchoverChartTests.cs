@@ -1,5 +1,4 @@
 using System.Text.Json;
-using FlowSim.Tests.Answers;
 using FlowSim.Tests.Scenarios;
 using static FlowSim.Tests.Scenarios.Inputs.SomeInputs;
 

@@ -132,7 +132,7 @@ public sealed class BlockCaseTests
     public void One_strategy_has_its_divergence_by_kind_of_start() => Assert.That(
         Run(Network, Idle, "seeds: 1..2",
             $"upgrade-study: {{ strategies: [hcu], {OneWave}, {Outage}, change: {{ chunks-affected: 5% }} }}")
-            .Blocks.SelectMany(block => block.Notes), Has.Some.StartsWith("By kind of start"));
+            .DetailBlocks.SelectMany(block => block.Notes), Has.Some.StartsWith("By kind of start"));
 
     [Test]
     public void No_grave_problem_hides_behind_a_graver_one_of_another_set()

@@ -135,7 +135,8 @@ public sealed class CorruptedAnswerTests
 
     [Test]
     public void An_answer_that_differs_from_the_json_fails() =>
-        AssertBreaks(LayoutRule.SameCells, Corrupted(Compressed, "^No run halted", "No run stopped"), "result.json has another");
+        AssertBreaks(LayoutRule.SameCells, Corrupted(Compressed, "^No run halted", "No run stopped"),
+            "result.json has another");
 
     [Test]
     public void A_cell_that_leaves_its_column_fails() => AssertBreaks(LayoutRule.SameCells,

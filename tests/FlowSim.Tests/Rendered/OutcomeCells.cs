@@ -1,6 +1,5 @@
 using System.Text.Json;
 using FlowSim.Tests.Exporting;
-using static FlowSim.Tests.Generated.TextSearch;
 
 namespace FlowSim.Tests.Generated;
 

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using FlowSim.Tests.Answers;
 using static FlowSim.Tests.Scenarios.Inputs.SomeInputs;
 
 namespace FlowSim.Tests.Scenarios.Inputs;

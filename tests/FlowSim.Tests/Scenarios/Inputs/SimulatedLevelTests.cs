@@ -63,7 +63,7 @@ public sealed class SimulatedLevelTests
 
     [Test]
     public void No_problem_holds_for_the_simulated_time() => Assert.That(
-        Run("seeds: 1..2, duration: 3m, sweep: { persist: [1ms, 5ms] }").Answer,
+        Run("seeds: 1..2, duration: 3m, decides: [wait-to-finality-p50], sweep: { persist: [1ms, 5ms] }").Answer,
         Does.Contain("No level had a problem in 2 runs of 3 min."));
 
     private static IEnumerable<string> Stops(ScenarioResult result) =>
