@@ -113,7 +113,8 @@ internal static class StallCauses
                 CauseTrait.LacksNodes),
             StallCause.NoMatchingResults => new("no two execution nodes have the same result",
                 $"no two execution nodes have the same result for {block}", CauseTrait.BlocksSeal),
-            StallCause.ExecutionFork => new("an execution fork", $"of an execution fork at {block}"),
+            StallCause.ExecutionFork =>
+                new("an execution fork", isGeneral ? "of an execution fork" : $"of an execution fork at {block}"),
             StallCause.LostQuorum => new("a lost quorum", "consensus lost its quorum",
                 CauseTrait.LacksNodes),
             StallCause.LostClusterQuorum => new("a lost cluster quorum", $"{cluster} lost its quorum"),

@@ -162,12 +162,12 @@ internal sealed class OutcomeAnswer
     private bool IsCountedByRole(Diagnostic harm) =>
         harm.Rule.Tally == Tally.DivergedRuns && result.Divergence is not null;
 
-    /// <summary>What tells sets apart that have the same outcomes.</summary>
+    /// <summary>If sets have the same outcomes but recover from them at different speeds, that comes first.</summary>
     private IEnumerable<(Topic, Prose?)> Differences()
     {
-        if (DiffersInRecovery) yield return (Topic.Study, plan.Recovered(sentences));
-        if (!DiffersInRecovery || LargestDifference?.Metric != Recovery.Time.Name)
-            yield return (Topic.Study, Difference());
+        if (!DiffersInRecovery) yield break;
+        yield return (Topic.Study, plan.Recovered(sentences));
+        if (LargestDifference?.Metric != Recovery.Time.Name) yield return (Topic.Study, Difference());
     }
 
     private Prose? Difference()
@@ -182,7 +182,7 @@ internal sealed class OutcomeAnswer
             + $"{doubt}.");
     }
 
-    /// <summary>The longest stall and pause, the wait, and the losses.</summary>
+    /// <summary>The stalls and pauses, the losses, the metric that differs most, and the wait.</summary>
     private IEnumerable<(Topic, Prose?)> Costs()
     {
         Diagnostic[] stalls = [.. Untold.Where(one => one.Rule.Rank is OutcomeRank.Stall)
@@ -196,6 +196,7 @@ internal sealed class OutcomeAnswer
             yield return (Topic.Losses, Spared(loss.Rule.Absence, loss.Rule));
         }
 
+        if (!DiffersInRecovery) yield return (Topic.Study, Difference());
         if (OpensWithTimes && plan.Activations is []) yield break;
         IEnumerable<Prose> finality = WaitQuantile.OfFinality(outcomes).SelectMany(one => one.Sentences(sentences));
         foreach (Prose sentence in WaitSentences().Concat(finality)) yield return (Topic.Study, sentence);
