@@ -61,7 +61,7 @@ public sealed class TourAnswerTests
                 profile: mainnet-2026
                 nodes: { consensus: 7, collection: 1, execution: 2, verification: 3, access: 1 }
                 epoch: { views: 400, target-view-time: 800ms }
-                protocol: { staking-views: 60, dkg-phase-views: 60, safety-threshold: 20, extension-views: 100 }
+                protocol: { staking-views: 200, dkg-phase-views: 40, safety-threshold: 20, extension-views: 100 }
                 seeds: [1]
                 duration: 9m
                 upgrade:
