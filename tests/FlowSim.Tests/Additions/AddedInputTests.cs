@@ -27,8 +27,8 @@ public sealed class AddedInputTests
     /// <summary>Takes the steps.</summary>
     public static void AddTo(ChangedSources sources)
     {
-        const string Format = "Scenarios/Product/Format/StudyFormat.cs";
-        sources.Add("Scenarios/Product/Format/SignOff.cs", Repository.Text("tests/additions/Product/SignOff.cs"));
+        const string Format = "Scenarios/Product/Format/Keys/StudyFormat.cs";
+        sources.Add("Scenarios/Product/Format/Keys/SignOff.cs", Repository.Text("tests/additions/Product/SignOff.cs"));
         sources.ChangeLine(Format, ".. ProcedureFormat.Keys], Build)", ".. ProcedureFormat.Keys, SignOff.Key], Build)");
         sources.AddLine(Format, below: "OperatorFormat.Section.Read(operators);",
             "operators = SignOff.Added(at, operators);");

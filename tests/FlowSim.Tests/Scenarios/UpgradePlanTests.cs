@@ -22,10 +22,10 @@ public sealed class UpgradePlanTests
 
     [TestCase("Planning/Studies/")]
     [TestCase("Planning/SnapshotLayer")]
-    [TestCase("Briefing/")]
-    [TestCase("Recovering/")]
-    [TestCase("Format/UpgradePlan")]
-    [TestCase("Format/StrategySetup")]
+    [TestCase("Tools/Briefing/")]
+    [TestCase("Tools/Recovering/")]
+    [TestCase("Format/Model/UpgradePlan")]
+    [TestCase("Format/Model/StrategySetup")]
     public void No_YAML_text_is_spliced_or_parsed(string source)
     {
         string[] files = [.. Repository.Files(".cs").Where(path =>

@@ -8,7 +8,7 @@ public sealed class CompatibilityTests
 {
     /// <summary>Living readers and writers of released formats.</summary>
     private static readonly string[] Formats =
-        ["Scenarios/Product/Format/FileFormat.cs", "Analysis/Comparison/Symptoms.cs"];
+        ["Scenarios/Product/Format/Keys/FileFormat.cs", "Analysis/Comparison/Symptoms.cs"];
 
     private static readonly string[] Files = [.. Repository.Files(".cs").Where(IsLegacy)];
 
