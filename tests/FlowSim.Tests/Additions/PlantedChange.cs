@@ -24,7 +24,7 @@ public sealed record PlantedChange(string Name, string File, string Line, string
         new("the controller's derivative has the wrong sign", "Simulator/HotStuff/CruiseControl.cs",
             "double d = p - before;",
             "double d = before - p;"),
-        new("the current view is not counted among those left", "Simulator/Chain/ServiceEvents.cs",
+        new("the current view is not counted among those left", "Simulator/Chain/ServiceEvent.cs",
             "public ulong ViewsRemaining(View view) => unchecked(FinalView.Value + 1 - view.Value);",
             "public ulong ViewsRemaining(View view) => unchecked(FinalView.Value - view.Value);"),
         new("who is ten blocks behind asks for them", "Simulator/Sync/ChainSync.cs",
