@@ -23,37 +23,6 @@ public readonly record struct ChunkVerdict(
     public bool IsWrong => IsApproved == (Facts.IsWrongChunk(Chunk) && !Facts.Unverifiable.Contains(Chunk));
 }
 
-/// <summary>Counts one failure mode of an upgrade, in one run.</summary>
-public interface IOutcome
-{
-    long Count { get; }
-
-    void On(Scene scene, in TraceEvent entry)
-    {
-    }
-
-    /// <summary>Called whenever a node executes a block, including re-executions.</summary>
-    void Executed(Scene scene, in ExecutedBlock execution)
-    {
-    }
-
-    void Judged(Scene scene, in ChunkVerdict verdict)
-    {
-    }
-
-    /// <summary>
-    /// Called when no more notices are expected for an executed block: it is long sealed, or the run is over.
-    /// </summary>
-    void Settled(Scene scene, BlockFacts block)
-    {
-    }
-
-    /// <summary>Called at the end of the run, after the last call of <see cref="Settled"/>.</summary>
-    void End(Scene scene, SimTime at)
-    {
-    }
-}
-
 /// <summary>Describes one failure mode of an upgrade: its metric and how to count it.</summary>
 /// <param name="Name">The name of its metric.</param>
 /// <param name="Unit">What is counted.</param>
@@ -88,23 +57,6 @@ public sealed record OutcomeKind(string Name, string Unit, string Meaning, Func<
     internal bool Receives(Type type) => Hears is not null && OutcomeCatalogue.All.Contains(this)
         ? Hears.Contains(type)
         : FrequentNotices.Hears(Frequent, type);
-}
-
-/// <summary>
-/// All counted failure modes of an upgrade, in report order. A new one needs a file and an entry here.
-/// </summary>
-public static class OutcomeCatalogue
-{
-    public static readonly IReadOnlyList<OutcomeKind> All =
-    [
-        VersionExposure.Kind, LoneExecutionFork.Kind, SplitExecutionFork.Kind, CatchUpFork.Kind,
-        AllExecutorsWrong.Kind, ConsistentButWrong.Kind, MissingApproval.Kind, WrongApproval.Kind,
-        ProposalsRefused.Kind, ReplicaLeftBehind.Kind, FollowerStopped.Kind, OutdatedStop.Kind,
-        ConsensusQuorumLoss.Kind, ClusterQuorumLoss.Kind, ExecutionStall.Kind, SealingHaltToFallback.Kind,
-        RefusedStarts.Kind, LateUpgrade.Kind, IgnorantJoiner.Kind, VersionFork.Kind,
-        ChunkCrash.Kind, UnreadableMessage.Kind, NoticedIncident.Kind,
-        UnplannedRuleChange.Kind, LeaderDispute.Kind,
-    ];
 }
 
 /// <summary>Counts harmless version mismatches: a node executes a block or verifies a chunk under the wrong rules, with

@@ -1,7 +1,4 @@
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Statistics;
-using FlowSim.Oracles;
-using FlowSim.Specs;
 using static FlowSim.Analysis.Measures.Criterion;
 using static FlowSim.Analysis.Measures.MarginReasons;
 
@@ -149,86 +146,5 @@ public sealed class FinalityTimes(ObservedCommittee committee)
     {
         if (slot.Publications > 0 && slot.Block == block) return slot.PublishedAt;
         return slot.Publications > 1 && slot.SecondBlock == block ? slot.SecondPublishedAt : null;
-    }
-}
-
-/// <summary>Finalization lag: the views from the latest finalized block to the highest view that any consensus node
-/// entered.</summary>
-/// <remarks>Lags are weighted by duration, so the order of a node's simultaneous notices of view entry and finalization
-/// does not matter.</remarks>
-public sealed class FinalityLag : IMeter
-{
-    private const string Lag = "number of views from the latest finalized block to the highest view of any consensus "
-        + "node";
-
-    public static readonly MetricDefinition P50 = new("finality-lag-p50", "views",
-        $"Time-weighted median of the {Lag}, after the warm-up.",
-        Absolute(Good.Lower, 0.5, "less than a view"), Unfinished.UpToTheEnd, 0)
-    { Label = "median finalization lag" };
-
-    public static readonly MetricDefinition Max = new("finality-lag-max", "views",
-        $"Maximum of the {Lag}, after the warm-up. A change that must be finalized before it activates, such as a "
-        + "version upgrade, needs more views of notice than this.",
-        Absolute(Good.Lower, 1, "one view"), Unfinished.UpToTheEnd, 0)
-    { IsExtreme = true, Label = "maximum finalization lag" };
-
-    public static readonly MeterKind Kind = new([P50, Max], (spec, warmupViews) => new FinalityLag(spec, warmupViews))
-    { Frequent = [typeof(Notice.Finalized), typeof(Notice.EnteredView)] };
-
-    private readonly ObservedCommittee committee;
-    private readonly SortedDictionary<ulong, SimDuration> times = [];
-    private ulong newest;
-    private ulong final;
-    private SimTime since;
-
-    /// <summary>The maximum lag since the latest finalized block; it may grow until the next finalization.</summary>
-    private ulong open;
-    private ulong longest;
-
-    public FinalityLag(RunSpec spec, ulong warmupViews)
-    {
-        var directory = new NodeDirectory(spec);
-        committee = new ObservedCommittee(directory, warmupViews);
-        (newest, final) = (directory.FirstView.Value, directory.Root.View.Value);
-    }
-
-    public void On(in TraceEvent entry)
-    {
-        if (!committee.Contains(entry.Node.Index)) return;
-        switch (entry.Notice)
-        {
-            case Notice.EnteredView { View.Value: var view } when view > newest:
-                Pass(entry.At);
-                newest = view;
-                break;
-            case Notice.Finalized { Block.View.Value: var view } when view > final:
-                Pass(entry.At);
-                (final, longest, open) = (view, ulong.Max(longest, open), 0);
-                break;
-        }
-    }
-
-    public void End(SimTime at) => Pass(at);
-
-    public void Report(MetricSheet sheet, SimTime end, RunResult? result)
-    {
-        if (times.Count == 0) return;
-        SimDuration all = times.Values.Aggregate(SimDuration.Zero, (sum, time) => sum + time);
-        SimDuration below = SimDuration.Zero;
-        sheet.Put(P50, times.First(lag => 2 * (below += lag.Value).Nanoseconds >= all.Nanoseconds).Key);
-        sheet.Put(Max, open > longest ? new Bounded(open, Bound.AtLeast) : longest);
-    }
-
-    /// <summary>Credits the elapsed time to the current lag.</summary>
-    private void Pass(SimTime now)
-    {
-        if (now > since && newest >= committee.FirstCounted)
-        {
-            ulong lag = newest - ulong.Min(final, newest);
-            times[lag] = times.GetValueOrDefault(lag) + (now - since);
-            open = ulong.Max(open, lag);
-        }
-
-        since = now;
     }
 }

@@ -89,17 +89,3 @@ internal sealed class MetricEntry(string release, IReadOnlyList<MetricDefinition
 
     public MetricTopic? Topic { get; }
 }
-
-/// <summary>The section of the reference that lists a meter's metrics.</summary>
-internal enum MetricTopic
-{
-    Health,
-    Latency,
-    Consensus,
-    Pipeline,
-    Load,
-    Epochs,
-    Upgrades,
-    Recovery,
-    HaltRisk,
-}

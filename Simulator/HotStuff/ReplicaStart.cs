@@ -89,21 +89,6 @@ public sealed record Disk(
     }
 }
 
-/// <summary>The configurable parameters of a consensus node.</summary>
-/// <param name="Pacemaker">View timeouts.</param>
-/// <param name="CruiseControl">Proposal timing.</param>
-public sealed record Parameters(PacemakerConfig Pacemaker, CruiseControlConfig CruiseControl)
-{
-    /// <summary>flow-go's defaults.</summary>
-    public static readonly Parameters Shipped = new(PacemakerConfig.ConsensusDefault, CruiseControlConfig.Default);
-
-    /// <summary>Rules that flow-go does not have; null for none.</summary>
-    public ConsensusRules? Rules { get; init; }
-
-    /// <summary>A set's block synchronization, which planning gives to the run; null for flow-go's.</summary>
-    internal Sync.SyncConfig? Sync { get; init; }
-}
-
 /// <summary>Network-wide parameters, set by the protocol state.</summary>
 /// <param name="Number">The parameter set's number in the run.</param>
 /// <param name="Values">The parameters.</param>

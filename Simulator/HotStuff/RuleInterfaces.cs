@@ -30,15 +30,6 @@ public interface ITimeoutRule
 public readonly record struct TimeoutInput(
     bool LastViewFailed, double LastViewSeconds, double FlowGoSeconds, PacemakerConfig Config);
 
-/// <summary>
-/// Replaces the weighted random selection of leaders. All nodes must agree, so the rule must be stateless.
-/// </summary>
-public interface ILeaderRule
-{
-    /// <summary>The leader of a view, as an index into the committee.</summary>
-    int Leader(LeaderInput input);
-}
-
 /// <summary>A leader rule's input: a view, its committee, and the members' finalized failure history.</summary>
 public readonly struct LeaderInput
 {

@@ -1,4 +1,3 @@
-using System.Text;
 using FlowSim.Specs;
 
 namespace FlowSim.Oracles;
@@ -104,42 +103,6 @@ public static class OracleCatalogue
             return new Watch(cast, new Calm(cast), new KnownBlocks(cast));
         }
     }
-}
-
-/// <summary>An invariant check: every correct run passes, and a violation aborts the run.</summary>
-/// <param name="meaning">The invariant, in one sentence.</param>
-/// <param name="cast">The run's node registry.</param>
-public abstract class Oracle(string meaning, Cast cast) : Watcher(cast)
-{
-    /// <summary>The user-facing name: the type name in kebab case, so it is unique.</summary>
-    public string Name => NameOf(GetType());
-
-    public string Meaning => meaning;
-
-    internal static string NameOf(Type type)
-    {
-        var name = new StringBuilder();
-        foreach (char letter in type.Name)
-        {
-            if (char.IsAsciiLetterUpper(letter) && name.Length > 0) name.Append('-');
-            name.Append(char.ToLowerInvariant(letter));
-        }
-
-        return name.ToString();
-    }
-
-    /// <summary>
-    /// Creates a violation whose one-line message gives the oracle, time, node, view and two contradicting facts.
-    /// </summary>
-    protected InvariantViolation Broken(in TraceEvent entry, View view, string fact, string contrary) =>
-        Broken(entry.At, Cast.NameOf(entry.Node), view, fact, contrary);
-
-    /// <inheritdoc cref="Broken(in TraceEvent, View, string, string)"/>
-    protected InvariantViolation Broken(SimTime at, string who, View view, string fact, string contrary) => new(
-        FormattableString.Invariant($"{Name} at {at.TotalSeconds:F9} s: {who}, view {view}: {fact}, but {contrary}"))
-    {
-        Oracle = Name,
-    };
 }
 
 /// <summary>An observer of selected kinds of notice.</summary>

@@ -1,16 +1,12 @@
-using FlowSim.Access;
 using FlowSim.Clusters;
 using FlowSim.Epochs;
-using FlowSim.Executing;
 using FlowSim.Faults;
 using FlowSim.HotStuff;
 using FlowSim.Liars;
 using FlowSim.Network;
 using FlowSim.ProtocolState;
-using FlowSim.Sealing;
 using FlowSim.Sync;
 using FlowSim.Upgrades;
-using FlowSim.Verifying;
 
 namespace FlowSim.Specs;
 
@@ -199,64 +195,6 @@ public sealed record StopCondition(View View, SimTime Time)
 /// <param name="Last">The height of the last one.</param>
 /// <param name="FollowUp">How long the run continues after each node's first execution of one of them.</param>
 public sealed record AwaitedBlocks(Height Last, SimDuration FollowUp);
-
-/// <summary>The configuration of a run's transaction pipeline.</summary>
-public sealed record PipelineSpec
-{
-    public required Workload Workload { get; init; }
-
-    public ClusterSpec Clusters { get; init; } = ClusterSpec.FlowGo;
-
-    public ExecutionSpec Execution { get; init; } = ExecutionSpec.FlowGo;
-
-    public VerificationSpec Verification { get; init; } = VerificationSpec.FlowGo;
-
-    public SealingSpec Sealing { get; init; } = SealingSpec.FlowGo;
-
-    public AccessSpec Access { get; init; } = AccessSpec.FlowGo;
-
-    /// <summary>Nodes that execute or verify differently from the reference behaviour; the first matching entry
-    /// applies.</summary>
-    public IReadOnlyList<Deviation> Deviations { get; init; } = [];
-
-    /// <summary>The consensus nodes with emergency sealing enabled; if null, <see cref="Sealing"/> applies to
-    /// all.</summary>
-    public NodeSet? EmergencySealers { get; init; }
-
-    /// <summary>The nodes with switches of their own; the first matching entry applies.</summary>
-    internal IReadOnlyList<NodeSwitches> OfNodes { get; init; } = [];
-
-    /// <summary>Whether any consensus node with these settings has emergency sealing.</summary>
-    internal bool HasEmergencySealing => Sealing.EmergencySealing || EmergencySealers is not null;
-
-    /// <summary>The settings of a node's process.</summary>
-    /// <param name="image">The name of the image that it runs; null in a run without images.</param>
-    internal PipelineSpec Of(int node, string? image)
-    {
-        foreach (NodeSwitches own in OfNodes.Items())
-        {
-            if (own.Nodes.Contains(node) && own.Image == image) return own.Spec;
-        }
-
-        return this;
-    }
-
-    /// <summary>Whether the run-wide settings, or those of any node, meet a test.</summary>
-    internal bool Anywhere(Func<PipelineSpec, bool> test) => test(this) || OfNodes.Any(own => test(own.Spec));
-
-    /// <summary>The time that a started execution node needs to load or reach its state.</summary>
-    internal Quantiles LoadTime(ProcessingSpec work) =>
-        Execution.Ledger == LedgerPlace.InProcess ? work.LoadState : work.ReachLedger;
-
-    /// <summary>A consensus node's sealing rules.</summary>
-    public SealingSpec SealingOf(int node) => EmergencySealers is { } some
-        ? Sealing with { EmergencySealing = some.Contains(node) }
-        : Sealing;
-
-    /// <summary>How a node executes or verifies.</summary>
-    public Behaviour BehaviourOf(int node) =>
-        Deviations.FirstOrDefault(deviation => deviation.Nodes.Contains(node))?.Behaviour ?? Behaviour.Specified;
-}
 
 /// <summary>Nodes that share a behaviour other than the reference one.</summary>
 public sealed record Deviation(NodeSet Nodes, Behaviour Behaviour);

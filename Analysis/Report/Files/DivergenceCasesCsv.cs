@@ -1,7 +1,6 @@
 using System.IO;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
@@ -81,97 +80,4 @@ public static class DivergenceCasesCsv
     private static string Names<T>()
         where T : struct, Enum =>
         Strings.Joined(Enum.GetValues<T>().Select(one => $"`{Strings.NameOf(one)}`"), "or");
-}
-
-/// <summary><c>divergence-rates.csv</c>: a row per rate of a divergence result.</summary>
-public static class DivergenceRatesCsv
-{
-    /// <summary>
-    /// The file of divergence rates by software image and node state (old or new). A separate file keeps scripts from
-    /// counting a case twice.
-    /// </summary>
-    public const string GroupsFile = "divergence-groups.csv";
-
-    /// <summary>The number of columns in 0.2.0.</summary>
-    private const int Released = 16;
-
-    public static readonly IReadOnlyList<Column<RateRow>> Columns =
-    [
-        new("scenario", "The scenario.", row => row.Arm.Scenario),
-        new("set", "The parameter set; in a map or a grid the cell.", row => row.Arm.Set),
-        new("label", "Its heading in the table, such as the strategy.", row => row.Arm.Name),
-        new("measure", "`cases` or `nodes` that diverged, `nodes-exposed`, `runs-diverged`, `runs-with-wrong-seal`, "
-            + "`runs-halted`, `runs-in-fallback`, or `runs-with-unplanned-change` if any set has one.",
-            row => row.Measure),
-        new("role", "The role; empty for runs.", row => row.Role is { } role ? Strings.NameOf(role) : null),
-        new("kind", "The kind of case; empty for nodes and runs.",
-            row => row.Kind is { } of ? Strings.NameOf(of.Kind) : null),
-        new("events", "The numerator.", row => row.Frequency.Events),
-        new("total", "The denominator.", row => row.Frequency.Total),
-        new("rate", "Their ratio.", row => row.Frequency.Rate?.Value),
-        new("low95", "The lower end of its 95% confidence interval, clustered by run.", row => row.Frequency.Rate?.Low),
-        new("high95", "The upper end, if no censored case diverges.", row => row.Frequency.Rate?.High),
-        new("censored", "Cases in the denominator that might still have diverged; empty for nodes and runs.",
-            row => row.Kind?.Censored.ToString(CultureInfo.InvariantCulture)),
-        new("uncounted", "Events in the window whose outcome is `already-diverged` or `not-observed`.",
-            row => row.Kind?.Uncounted.ToString(CultureInfo.InvariantCulture)),
-        new("runs", "Runs that contribute to the denominator.", row => row.Frequency.Rate?.N ?? 0),
-        new("window-from [s]", "When the window opens.", row => row.Result.Window.From.TotalSeconds),
-        new("window-until [s]", "When it closes.", row => row.Result.Window.Until.TotalSeconds),
-        new("stuck", "For `cases`, those whose outcome is `stuck`; for `nodes`, the distinct stuck nodes.",
-            row => row.OfNodes?.Stuck is { } nodes ? (row.Kind?.Stuck ?? nodes.Events)
-                .ToString(CultureInfo.InvariantCulture) : null),
-        new("by-construction", "Why the rate [must be zero](../divergence.md#zeros-by-construction) without a "
-            + "bug; empty if it is measured.",
-            row => (row.Kind is { } of ? of.ByConstruction : row.OfNodes?.ByConstruction) is { } reason
-                ? Strings.NameOf(reason) : null),
-        new("repeats-upgrades", "1 for `old-version` cases that only led to swaps, which `upgrade` counts too.",
-            row => row.Kind?.RepeatsUpgrades == true),
-    ];
-
-    /// <summary>The additional columns of <see cref="GroupsFile"/>.</summary>
-    public static readonly IReadOnlyList<Column<RateRow>> GroupColumns =
-        DivergenceCasesCsv.GroupColumns<RateRow>(row => row.Kind!.Group);
-
-    public static void WriteGroups(TextWriter text, DivergenceResult result) =>
-        CsvFormat.WriteQualified(text, [.. Columns, .. GroupColumns], (Released, Released),
-            from arm in result.Arms
-            from role in arm.Roles
-            from kind in role.Kinds
-            from part in kind.Groups
-            select new RateRow(result, arm, "cases", part.Diverged, role.Role, part), About);
-
-    public static void Write(TextWriter text, DivergenceResult result) =>
-        CsvFormat.WriteQualified(text, Columns, (Released, Released), result.Arms.SelectMany(arm => (RateRow[])
-        [
-            .. arm.Roles.SelectMany(role => role.Kinds
-                .Select(kind => new RateRow(result, arm, "cases", kind.Diverged, role.Role, kind))
-                .Append(new RateRow(result, arm, "nodes", role.Nodes, role.Role))
-                .Append(new RateRow(result, arm, "nodes-exposed", role.Exposed, role.Role))),
-            new(result, arm, "runs-diverged", arm.RunsWithDivergence),
-            new(result, arm, "runs-with-wrong-seal", arm.RunsWithWrongSeal),
-            new(result, arm, "runs-halted", arm.RunsHalted),
-            new(result, arm, "runs-in-fallback", arm.RunsInFallback),
-            .. result.Arms.Any(one => one.UnplannedChanges.Count > 0)
-                ? (RateRow[])[new(result, arm, "runs-with-unplanned-change", arm.RunsWithUnplannedChange)]
-                : [],
-        ]), About);
-
-    private static Estimated About(RateRow row) => new(row.Arm.Set, row.Arm.Condition,
-        row.Frequency.Censored > 0 || row.Kind is { Censored: > 0, ByConstruction: null } ? Bound.AtLeast : Bound.None,
-        Metric: null)
-    {
-        IsTimed = row.Measure is "runs-with-wrong-seal" or "runs-in-fallback"
-            || row is { Role: Role.Verification, Kind.Kind: CaseKind.Restore },
-    };
-
-    /// <summary>One rate of one arm.</summary>
-    public sealed record RateRow(DivergenceResult Result, DivergenceArm Arm, string Measure, Frequency Frequency,
-        Role? Role = null, KindRate? Kind = null)
-    {
-        /// <summary>
-        /// The results of this row's node role, if the row counts cases or diverged nodes; otherwise null.
-        /// </summary>
-        internal RoleDivergence? OfNodes => Measure is "cases" or "nodes" ? Arm.Of(Role!.Value) : null;
-    }
 }

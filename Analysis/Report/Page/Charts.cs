@@ -3,39 +3,6 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>A forest plot of estimates and confidence intervals. The script only draws; verdicts are precomputed.
-/// </summary>
-/// <param name="Name">The tab label.</param>
-/// <param name="Series">The legend entries.</param>
-/// <param name="Facets">The subplots, each with an axis.</param>
-internal sealed record Intervals(string Name, string Title, IReadOnlyList<Series> Series, IReadOnlyList<Facet> Facets)
-    : Panel
-{
-    public static Intervals Empty { get; } = new("", "Nothing was measured.", [], []);
-
-    /// <summary>The subplots. Only the first row of a set and condition keeps its problems.</summary>
-    public IReadOnlyList<Facet> Facets { get; init; } = WithProblemsOnce(Facets);
-
-    /// <summary>Whether to draw the marks as bars, with facets of the same rows side by side.</summary>
-    public bool IsRates { get; init; }
-
-    /// <summary>Explains the signs in the rows' values.</summary>
-    public IReadOnlyList<string> Notes =>
-        [.. KeyLegend.Of(string.Join('\n', Facets.SelectMany(facet => facet.Rows).Select(row => row.Text)))];
-
-    private static Facet[] WithProblemsOnce(IReadOnlyList<Facet> facets)
-    {
-        HashSet<(string Condition, string Set, string Problem)> told = [];
-        return [.. facets.Select(facet => facet with { Rows = [.. facet.Rows.Select(row => Once(facet, row))] })];
-
-        ChartRow Once(Facet facet, ChartRow row)
-        {
-            string[] untold = Array.FindAll(row.Problems.Split("; "), one => told.Add((facet.Title, row.Label, one)));
-            return row with { Problems = ChartRow.Joined(untold) };
-        }
-    }
-}
-
 /// <summary>Rows that share an axis.</summary>
 /// <param name="Title">May be empty.</param>
 /// <param name="Axis">The axis label, with the unit.</param>
@@ -181,14 +148,6 @@ internal sealed record Distribution(string Title, IReadOnlyList<double> Shares, 
 
 /// <summary>One latency curve: each quantile's median over runs, up to the first censored quantile.</summary>
 internal sealed record LatencyCurve(Series Series, IReadOnlyList<double> Seconds);
-
-/// <summary>A heat map of shares of runs.</summary>
-/// <param name="Name">The tab label.</param>
-/// <param name="Xs">The column labels.</param>
-/// <param name="Ys">The row labels.</param>
-/// <param name="Cells">In row-major order.</param>
-internal sealed record Heatmap(string Name, string Title, string XName, string YName, IReadOnlyList<string> Xs,
-    IReadOnlyList<string> Ys, IReadOnlyList<HeatCell> Cells) : Panel;
 
 /// <summary>A cell of a heatmap; its share is null without runs.</summary>
 internal sealed record HeatCell(double? Share, string Text, string Note, string Story);

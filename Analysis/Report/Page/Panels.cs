@@ -7,38 +7,6 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>The data of one chart in the HTML report. Its type selects the script that draws it.</summary>
-[JsonDerivedType(typeof(Budget))]
-[JsonDerivedType(typeof(ChanceSliders))]
-[JsonDerivedType(typeof(Controller))]
-[JsonDerivedType(typeof(Costs))]
-[JsonDerivedType(typeof(Curves))]
-[JsonDerivedType(typeof(Distribution))]
-[JsonDerivedType(typeof(DivergencePicture))]
-[JsonDerivedType(typeof(Heatmap))]
-[JsonDerivedType(typeof(History))]
-[JsonDerivedType(typeof(Intervals))]
-[JsonDerivedType(typeof(Journey))]
-[JsonDerivedType(typeof(Lanes))]
-[JsonDerivedType(typeof(Map))]
-[JsonDerivedType(typeof(Margins))]
-[JsonDerivedType(typeof(Mechanisms))]
-[JsonDerivedType(typeof(RiskChart))]
-[JsonDerivedType(typeof(RunPicture))]
-[JsonDerivedType(typeof(SeedPools))]
-[JsonDerivedType(typeof(Settings))]
-[JsonDerivedType(typeof(Sliders))]
-[JsonDerivedType(typeof(Software))]
-[JsonDerivedType(typeof(Tables))]
-[JsonDerivedType(typeof(TimeCharts))]
-[JsonDerivedType(typeof(TradeOff))]
-[JsonDerivedType(typeof(Trades))]
-public abstract record Panel
-{
-    /// <summary>Selects the drawing script.</summary>
-    public string Kind => GetType().Name.ToLowerInvariant();
-}
-
 /// <summary>Plain tables, for results without a chart.</summary>
 public sealed record Tables(IReadOnlyList<SummaryTable> All) : Panel
 {

@@ -8,45 +8,6 @@ namespace FlowSim.Analysis.Report;
 /// <summary>A chapter's part in a story. A story that is too long loses the last kinds first.</summary>
 internal enum ChapterKind : byte { Cause, Outcome, Plan, Response, Trouble, Progress, Detail }
 
-/// <summary>One event of a run's story.</summary>
-/// <param name="At">When it happened, in simulated time.</param>
-/// <param name="Text">Plain text, which may contain users' names.</param>
-internal sealed record Chapter(SimTime At, ChapterKind Kind, string Text)
-{
-    /// <summary>The names of all nodes concerned; the text may list only some.</summary>
-    public IReadOnlyList<string> Nodes { get; init; } = [];
-
-    /// <summary>The height of the block concerned; null for none.</summary>
-    public ulong? Block { get; init; }
-
-    /// <summary>When the nodes' states show what it says. A stall's cause is seen after the last progress.</summary>
-    public SimTime ShownAt { get; init; } = At;
-
-    /// <summary>Whether it tells the cause of what the headline begins with.</summary>
-    public bool IsKey { get; init; }
-
-    /// <summary>The text without its asides.</summary>
-    public string Gist { get; init; } = Text;
-
-    /// <summary>Its kind in the timeline; null if only the full story tells it.</summary>
-    public EventSeries? Series { get; init; }
-
-    /// <summary>What it shares with the other chapters of one event, such as a stall and its end.</summary>
-    public object? Episode { get; init; }
-
-    /// <summary>Whether it tells a pause that went as planned.</summary>
-    public bool IsPlanned { get; init; }
-
-    public bool IsTrouble => !IsPlanned && Kind is ChapterKind.Cause or ChapterKind.Trouble;
-
-    /// <summary>The nodes that a picture of this chapter highlights.</summary>
-    public IReadOnlyList<string> Marked
-    {
-        get => field ?? (IsTrouble ? Nodes : []);
-        init;
-    }
-}
-
 /// <summary>What was planned in a run, what went wrong and why, and how it was detected and repaired.</summary>
 /// <param name="Headline">The outcome and its cause, in a sentence.</param>
 /// <param name="Chapters">The events, in order.</param>

@@ -1,7 +1,5 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
-using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
@@ -13,91 +11,4 @@ public static partial class AnswerTable
     /// </summary>
     public static IReadOnlyList<JudgedMetric> Shown(JudgedStudy judged, IReadOnlySet<string> named) =>
         [.. SetEvaluation.InOrder(judged, named).Take(ResultTables.MostRows)];
-}
-
-/// <summary>A comparison table for terminals: sets are rows, so its width is independent of their number.</summary>
-/// <remarks>The run count is in the heading, and in a cell only where it differs. The files have
-/// <see cref="CompareTable"/>'s other details.</remarks>
-public static class StackedTable
-{
-    /// <summary>Builds the table.</summary>
-    /// <param name="isShown">Selects the metrics; omitting one changes no verdict.</param>
-    public static SummaryTable Of(JudgedStudy judged, Predicate<MetricDefinition> isShown)
-    {
-        int seeds = judged.Study.Seeds;
-        JudgedMetric[] shown = [.. judged.Metrics.Where(metric => isShown(metric.Metric))];
-        List<IReadOnlyList<string>> rows = [.. shown.SelectMany(metric => RowsOf(metric, seeds))];
-        string statistic = FormattableString.Invariant($"{Statistic(shown)}, n={seeds}");
-        string[] header = ["metric", statistic, ResultTables.Change, "verdict"];
-        string[] far = shown.Any(metric => metric.Others.Select(other => other.Figure).Prepend(metric.Baseline)
-            .Any(figure => figure.Any is null && SummaryTable.FarOff(figure, metric.Metric) is not null))
-            ? ["*: the worst run lies far outside the CI; see compare.md"]
-            : [];
-        return new SummaryTable(CompareTable.TitleOf(judged), header, rows,
-        [
-            "first line of a metric: unit, equivalence margin and preferred direction", .. far,
-            .. CountText.UndetectedNotes(shown), .. CompareTable.NotesOf(judged),
-        ])
-        {
-            Tones = [.. shown.SelectMany(metric => (Tone[])[Tone.Plain, Tone.Plain,
-                .. metric.Others.Select(other => ContrastText.ToneOf(Contrast.WithBaseline(metric, other)))])],
-        };
-    }
-
-    /// <summary>
-    /// The heading of the value column, which names the statistic. It is the mean for failure counts, otherwise the
-    /// median.
-    /// </summary>
-    internal static string Statistic(IReadOnlyList<JudgedMetric> shown) =>
-        !shown.Any(metric => metric.Metric.CountsCases) ? "median"
-        : shown.All(metric => metric.Metric.CountsCases) ? "per run"
-        : "median unless marked";
-
-    /// <summary>A row with the metric's unit, margin and preferred direction, then one per set.</summary>
-    private static IEnumerable<IReadOnlyList<string>> RowsOf(JudgedMetric metric, int seeds)
-    {
-        MetricDefinition of = metric.Metric;
-        yield return [of.Name, (metric.Baseline.Absolute is null ? "" : "absolute, ") + of.Unit,
-            metric.Criterion.Margin.Text(of.Unit), metric.Criterion.Direction];
-        yield return [NameOf(metric.Baseline), FigureText(metric.Baseline, of, seeds), "", ""];
-        foreach (Judged other in metric.Others)
-        {
-            yield return
-            [
-                NameOf(other.Figure), FigureText(other.Figure, of, seeds),
-                DifferenceText(other, of, seeds), VerdictText(metric, other),
-            ];
-        }
-    }
-
-    private static string NameOf(SetFigure figure) => $"  {figure.Set}";
-
-    internal static string DifferenceText(Judged other, MetricDefinition of, int seeds) =>
-        other.Difference is not { } difference ? "-"
-        : difference.Bound == Bound.InPart ? "unknown"
-        : of.CountsCases ? CountText.Difference(difference, of) + RunsText(difference, seeds)
-        : difference.ToCellText(of.Decimals, isDifference: true)
-            + Estimate.MeanText(other.MeanBeside, of.Decimals, isDifference: true) + RunsText(difference, seeds);
-
-    /// <summary>Formats a set's value, marked if it is censored.</summary>
-    /// <param name="seeds">The study's number of seeds. The set's run count is printed only if it differs.</param>
-    private static string FigureText(SetFigure figure, MetricDefinition metric, int seeds)
-    {
-        if (figure.Estimate is not { } estimate) return "-";
-        if (figure.Any is { } any) return CountText.Short(figure, any, metric);
-        string text = (figure.Absolute?.ToCellText(metric.Decimals)
-            ?? estimate.ToCellText(metric.Decimals) + Estimate.MeanText(figure.MeanBeside, metric.Decimals))
-            + RunsText(estimate, seeds);
-        return estimate.Bound == Bound.InPart ? $"{text} until the halt"
-            : SummaryTable.FarOff(figure, metric) is null ? text
-            : text + "*";
-    }
-
-    private static string RunsText(Estimate estimate, int seeds) =>
-        estimate.N == seeds ? "" : FormattableString.Invariant($" (n={estimate.N})");
-
-    internal static string VerdictText(JudgedMetric metric, Judged judged) => ContrastText.Verdict(metric, judged)
-        + (Contrast.WithBaseline(metric, judged) is { SeedsToDecide: { } all, Pairs: var now }
-            ? FormattableString.Invariant($" +{all - now}")
-            : "");
 }

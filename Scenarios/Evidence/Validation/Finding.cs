@@ -146,38 +146,6 @@ public enum HeldAgainst
     Measurements,
 }
 
-/// <summary>A validation family: reference values that share one simulation setup.</summary>
-public interface IPublishedFigures
-{
-    /// <summary>The id that <c>validate --only</c> accepts.</summary>
-    string Id { get; }
-
-    string Title { get; }
-
-    /// <summary>The default kind of reference of its values.</summary>
-    HeldAgainst HeldAgainst { get; }
-
-    /// <summary>The simulated setup and its assumptions, in Markdown.</summary>
-    string Setup { get; }
-
-    /// <summary>Schedules the family's runs.</summary>
-    /// <returns>The comparison, to call once the runs are done.</returns>
-    Func<FamilyResult> Prepare(Workbench bench);
-}
-
 /// <summary>A validation family's results.</summary>
 /// <param name="Notes">More lines of Markdown, such as a table without published counterpart.</param>
 public sealed record FamilyResult(IReadOnlyList<Finding> Findings, IReadOnlyList<string> Notes);
-
-/// <summary>All validation families, in report order.</summary>
-public static class PublishedFigures
-{
-    public static IReadOnlyList<IPublishedFigures> All { get; } =
-    [
-        new PacemakerTable(), new OfflineLeaders(), new QuorumDelays(), new CruiseDisturbance(), new CruisePartition(),
-        new GossipHops(), new JolteonLatency(), new MainnetFigures(), new BlockIntervals(), new EpochLosses(),
-        new SevenNodes(), new DeadlineClaim(),
-        new TransactionLatency(), new EvmLatency(), new TestnetLatency(),
-        new CoordinatedPause(), new PauseBacktest(), new RecordBacktest(),
-    ];
-}

@@ -1,8 +1,5 @@
 using System.Collections.Concurrent;
-using System.ComponentModel;
-using System.Diagnostics;
 using System.Runtime.ExceptionServices;
-using System.Text;
 using System.Text.Json.Serialization;
 using System.Threading;
 
@@ -114,112 +111,6 @@ public sealed class WorkSlot(WorkOrder order, IWork? here) : IDisposable
     }
 
     public void Dispose() => worker?.Dispose();
-}
-
-/// <summary>A child process that receives task names from its parent and replies with their results.</summary>
-/// <remarks>It writes no persistent files, so it may be killed at any time. It exits when its stdin closes, so it never
-/// outlives its parent.</remarks>
-public sealed class Worker : IDisposable
-{
-    /// <summary>The hidden command that starts a worker.</summary>
-    public const string Verb = "worker";
-
-    private const int MostSaid = 10_000;
-    private const int SignalBase = 128;
-    private const int Interrupt = 2;
-    private const int Terminate = 15;
-
-    /// <summary>How long a worker may take to exit after closing its stdout.</summary>
-    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
-
-    private readonly Process process;
-    private readonly StringBuilder said = new();
-
-    /// <summary>Starts the worker process.</summary>
-    /// <exception cref="WorkerLostException">The process cannot be started.</exception>
-    public Worker(WorkOrder order)
-    {
-        try
-        {
-            process = Self.Start([Verb], order.IsLong);
-        }
-        catch (Win32Exception failed)
-        {
-            throw new WorkerLostException($"could not be started ({failed.Message})", "");
-        }
-
-        process.ErrorDataReceived += (_, line) => Hear(line.Data);
-        process.BeginErrorReadLine();
-        Tell(order.ToLine());
-    }
-
-    public int Id => process.Id;
-
-    /// <summary>The worker's CPU time as of its last reply.</summary>
-    public TimeSpan Cpu { get; private set; }
-
-    /// <summary>Sends a task and waits for the reply.</summary>
-    /// <param name="piece">The task's name in the plan.</param>
-    /// <param name="cancel">Kills the process.</param>
-    /// <exception cref="OperationCanceledException">Cancelled, or SIGINT or SIGTERM ended the worker first.</exception>
-    /// <exception cref="WorkerLostException">The worker process exited.</exception>
-    public Reply Ask(string piece, CancellationToken cancel)
-    {
-        using CancellationTokenRegistration killing = cancel.Register(process.Kill);
-        Tell(piece);
-        (Reply Reply, TimeSpan Cpu)? answer =
-            process.StandardOutput.ReadLine() is { } line ? Reply.OfLine(line) : null;
-        cancel.ThrowIfCancellationRequested();
-        if (answer is null) throw Lost();
-        Cpu = answer.Value.Cpu;
-        return answer.Value.Reply;
-    }
-
-    public void Dispose()
-    {
-        process.Kill();
-        process.WaitForExit();
-        process.Dispose();
-    }
-
-    /// <summary>Sends the worker a line. Ignores write errors: reading the reply detects a lost worker.</summary>
-    private void Tell(string line)
-    {
-        try
-        {
-            process.StandardInput.Write(line + "\n");
-            process.StandardInput.Flush();
-        }
-        catch (IOException)
-        {
-        }
-    }
-
-    private Exception Lost()
-    {
-        if (!process.WaitForExit(Grace)) process.Kill();
-        process.WaitForExit();
-        int signal = process.ExitCode - SignalBase;
-        if (signal is Interrupt or Terminate) return new OperationCanceledException();
-        string how = signal > 0
-            ? FormattableString.Invariant($"ended by signal {signal}; it may have run out of memory")
-            : FormattableString.Invariant($"ended with exit code {process.ExitCode}");
-        lock (said)
-        {
-            // With this exit code, the worker printed the cause itself, such as running out of memory while planning.
-            return new WorkerLostException(
-                process.ExitCode is ExitCode.InputOutputFailure ? $"ended: {said.ToString().TrimEnd()}" : how,
-                said.ToString());
-        }
-    }
-
-    private void Hear(string? line)
-    {
-        lock (said)
-        {
-            if (line is not null && said.Length < MostSaid) said.Append(line).Append('\n');
-        }
-    }
 }
 
 /// <summary>A worker's reply to a task: a result or a failure.</summary>

@@ -11,7 +11,7 @@ public sealed record PlantedChange(string Name, string File, string Line, string
     /// <summary>Slips of one line each: of rules first, then of metrics.</summary>
     public static readonly IReadOnlyList<PlantedChange> Slips =
     [
-        new("timeouts grow a round too early", "Simulator/HotStuff/Pacemaker.cs",
+        new("timeouts grow a round too early", "Simulator/HotStuff/TimeoutController.cs",
             "long excess = (long)(Failures - happyRounds);",
             "long excess = (long)(Failures - happyRounds) + 1;"),
         new("two thirds of the weight suffice for a certificate, not more", "Simulator/HotStuff/Committee.cs",
@@ -47,13 +47,13 @@ public sealed record PlantedChange(string Name, string File, string Line, string
         new("the block at a version boundary is still executed", "Simulator/Upgrades/StopControl.cs",
             "if (Boundary.BeforeHeight is not { } stop || height < stop) return true;",
             "if (Boundary.BeforeHeight is not { } stop || height <= stop) return true;"),
-        new("the contract passes a version boundary a block late", "Simulator/Contracts/SystemContracts.cs",
+        new("the contract passes a version boundary a block late", "Simulator/Contracts/VersionTable.cs",
             "while (upcoming < Boundaries.Count && Boundaries[upcoming].Height <= at) upcoming++;",
             "while (upcoming < Boundaries.Count && Boundaries[upcoming].Height < at) upcoming++;"),
         new("an extension of an epoch is a view too long", "Simulator/ProtocolState/EpochRules.cs",
             "new EpochExtension(end.Next, new View(end.Value + parent.EpochExtensionViewCount))),",
             "new EpochExtension(end.Next, new View(end.Value + parent.EpochExtensionViewCount + 1))),"),
-        new("collections repeat what is in blocks before them", "Simulator/Clusters/ClusterChain.cs",
+        new("collections repeat what is in blocks before them", "Simulator/Clusters/CollectionPayloads.cs",
             "if (transaction.ReferenceHeight > Newest || ancestry.Contains(transaction.Id)) continue;",
             "if (transaction.ReferenceHeight > Newest) continue;"),
         new("the 95th percentile of finality for the 99th", "Analysis/Metrics/FinalityTimes.cs",
@@ -71,7 +71,7 @@ public sealed record PlantedChange(string Name, string File, string Line, string
         new("one execution node is enough for execution to go on", "Analysis/Divergence/Layer.cs",
             "Execution.Reach(second, at);",
             "Execution.Reach(first, at);"),
-        new("who is early counts as back on schedule", "Analysis/Metrics/ControllerMetrics.cs",
+        new("who is early counts as back on schedule", "Analysis/Metrics/Recovery.cs",
             "if (Math.Abs(error) > BandSeconds) views = 0;",
             "if (error > BandSeconds) views = 0;"),
     ];
@@ -84,7 +84,7 @@ public sealed record PlantedChange(string Name, string File, string Line, string
             "if (!certified.View.Follows(parent.View) || Find(parent.ParentId) is not { } elder || "
             + "!parent.View.Follows(elder.View)) return; (certified, parent, qc) = (parent, elder, certified.Qc);",
             2954),
-        new("timeouts grow from the first failed round on", "Simulator/HotStuff/Pacemaker.cs",
+        new("timeouts grow from the first failed round on", "Simulator/HotStuff/TimeoutController.cs",
             "happyRounds = config.HappyPathMaxRoundFailures;",
             "happyRounds = 0;",
             3201),

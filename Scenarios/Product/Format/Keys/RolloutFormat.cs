@@ -185,58 +185,6 @@ public sealed record WaveKind(Field Key, Func<Values, SimDuration, Wave> Read)
     }
 }
 
-/// <summary>An entry of <c>waves</c>: the nodes that one stage of a rollout upgrades.</summary>
-public static class WaveFormat
-{
-    private const long Million = 1_000_000;
-
-    private static readonly Field<SimDuration> Soak = new("soak", Applies.Always,
-        Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
-        "Soak time: the pause after the wave's last restart. Default 0s.");
-
-    public static readonly IReadOnlyList<WaveKind> Kinds =
-    [
-        WaveKind.Of("canaries", Scalars.Whole(1, 10_000), "This many nodes of each role.",
-            (count, soak) => new Wave.Canaries((int)count, soak)),
-        WaveKind.Of("share", Scalars.Percent, "This share of each role's nodes, in addition to earlier waves.",
-            (share, soak) => new Wave.Share(share, soak)),
-        WaveKind.Of("role", Choices.Of("a role", NodesFormat.Roles),
-            "All nodes of this role that were in no earlier wave.",
-            (role, soak) => new Wave.OfRole(role, soak)),
-        WaveKind.Of("rest", RestShape, "All nodes that were in no earlier wave.", (_, soak) => new Wave.Rest(soak)),
-    ];
-
-    private static MappedShape<bool, bool> RestShape => new(Scalars.Truth, (isTrue, node) => isTrue
-        ? true
-        : throw node.At.Error("'rest: false' selects no nodes; remove this wave"));
-
-    public static Shape<IReadOnlyList<Wave>> ShapeOf(IReadOnlyList<WaveKind> kinds)
-    {
-        Field[] keys = [.. kinds.Select(kind => kind.Key)];
-        Section<Wave> section = new("a wave", [.. keys, Soak], at => kinds.First(kind => at.Has(kind.Key))
-            .Read(at, at.Or(Soak, SimDuration.Zero)), keys);
-        return new MappedShape<IReadOnlyList<Wave>, IReadOnlyList<Wave>>(
-            new ListShape<Wave>("a list of waves", section, 1, 10_000), RefuseMoreThanAll);
-    }
-
-    public static IReadOnlyList<Place> PlacesOf(YamlNode? waves) =>
-        waves is null ? [] : [.. waves.Each.Select(item => item.At)];
-
-    private static IReadOnlyList<Wave> RefuseMoreThanAll(IReadOnlyList<Wave> waves, YamlNode node)
-    {
-        long share = 0;
-        for (int i = 0; i < waves.Count; i++)
-        {
-            share += waves[i].RaisePerMillion;
-            if (share > Million)
-                throw node.Each[i].At.Error("with this wave the shares add up to "
-                    + System.FormattableString.Invariant($"{share / 10_000m:0.####}% of the nodes; at most 100%"));
-        }
-
-        return waves;
-    }
-}
-
 /// <summary>A way to time the restarts within a wave.</summary>
 /// <param name="Key">Its key in a rollout.</param>
 /// <param name="Read">Builds the pace from the rollout's values.</param>
@@ -246,65 +194,5 @@ public sealed record PaceKind(Field Key, Func<Values, Pace> Read)
     {
         Field<T> field = new(key, Applies.Always, shape, description);
         return new PaceKind(field, at => make(at.Get(field)));
-    }
-}
-
-/// <summary>The rollout keys that time restarts within a wave.</summary>
-public static class PaceFormat
-{
-    private const long Million = 1_000_000;
-
-    private static readonly Field<long> Prompt = new("prompt", Applies.Always, Scalars.Percent,
-        "Share of nodes that upgrade after a median of 4 hours. ASSUMPTION.");
-    private static readonly Field<long> Normal = new("normal", Applies.Always, Scalars.Percent,
-        "Share of nodes that upgrade after a median of 2 days. ASSUMPTION.");
-    private static readonly Field<long> Laggard = new("laggard", Applies.Always, Scalars.Percent,
-        "Share of nodes that upgrade after a median of 10 days. ASSUMPTION.");
-
-    /// <summary>All ways to time a wave's restarts. By default they are simultaneous.</summary>
-    public static readonly IReadOnlyList<PaceKind> Kinds =
-    [
-        PaceKind.Of("window", Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
-            "Each node of a wave restarts at a random time within this window. Default 0s: all at once.",
-            length => new Pace.Window(length)),
-        PaceKind.Of("habits", new Section<IReadOnlyList<Habit>>("habits", [Prompt, Normal, Laggard], HabitsOf),
-            "An alternative to 'window': shares of nodes by operator response time. The remaining nodes are never "
-            + "upgraded.",
-            shares => new Pace.Habits(shares)),
-    ];
-
-    /// <summary>Reads how a wave's restarts are timed; simultaneous by default.</summary>
-    /// <exception cref="ScenarioException">Two paces are given.</exception>
-    public static Pace Read(Values at, IReadOnlyList<PaceKind> kinds)
-    {
-        PaceKind? chosen = null;
-        foreach (PaceKind kind in kinds)
-        {
-            if (!at.Has(kind.Key)) continue;
-            if (chosen is not null)
-                throw at.Error($"'{kind.Key.Key}' and '{chosen.Key.Key}' are mutually exclusive; keep one", kind.Key);
-            chosen = kind;
-        }
-
-        return chosen?.Read(at) ?? Pace.AtOnce;
-    }
-
-    private static IReadOnlyList<Habit> HabitsOf(Values at)
-    {
-        List<Habit> habits = [];
-        long sum = 0;
-        foreach ((Field<long> field, Quantiles delay) in
-            ((Field<long>, Quantiles)[])[(Prompt, Habit.Prompt), (Normal, Habit.Normal), (Laggard, Habit.Laggard)])
-        {
-            long share = at.Or(field, 0);
-            if ((sum += share) > Million)
-                throw at.Error(FormattableString.Invariant($"the habits add up to {sum / 10_000m:0.####}% of the ")
-                    + "nodes; at most 100%", field);
-            if (share > 0) habits.Add(new Habit(share, delay));
-        }
-
-        return habits.Count > 0
-            ? habits
-            : throw at.Error("all shares under 'habits' are 0; write for instance { prompt: 60% }");
     }
 }

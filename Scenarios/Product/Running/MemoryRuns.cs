@@ -7,53 +7,6 @@ using FlowSim.Scenarios.Workers;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>Supplies the runs of a scenario file.</summary>
-internal interface IRunSource
-{
-    /// <summary>Simulates the missing runs and reports every run as it finishes.</summary>
-    /// <exception cref="OperationCanceledException">Cancelled; finished runs are kept.</exception>
-    void Simulate(
-        ScenarioFile file, IReadOnlyList<PlannedRun> runs, Action<FinishedRun> finished, CancellationToken cancel);
-
-    /// <summary>A run's record; null if it failed or was not simulated.</summary>
-    RunRecord? Find(PlannedRun run);
-
-    /// <summary>Simulates some runs, and returns how each ended.</summary>
-    IReadOnlyList<FinishedRun> Simulate(ScenarioFile file, IReadOnlyList<PlannedRun> runs, CancellationToken cancel)
-    {
-        ConcurrentQueue<FinishedRun> finished = [];
-        Simulate(file, runs, finished.Enqueue, cancel);
-        return [.. finished];
-    }
-}
-
-/// <summary>Simulates in worker processes, and caches the runs in the results folder.</summary>
-internal sealed class CachedRuns(RecordStore store, RunOptions options, Progress? progress = null) : IRunSource
-{
-    /// <summary>CPU time of the worker processes.</summary>
-    public TimeSpan CpuBeside { get; private set; }
-
-    /// <inheritdoc cref="Execution.Between"/>
-    public Action? Between { get; init; }
-
-    public RunRecord? Find(PlannedRun run) => store.Find(run);
-
-    public void Simulate(
-        ScenarioFile file, IReadOnlyList<PlannedRun> runs, Action<FinishedRun> finished, CancellationToken cancel)
-    {
-        Execution execution = new(store, file, options.Workers, options.IsFresh, options.IsWatched, options.Engine)
-        {
-            Between = Between,
-        };
-        execution.Run(runs, done =>
-        {
-            finished(done);
-            progress?.Finished(done);
-        }, share => progress?.Within(share), cancel);
-        CpuBeside += execution.CpuBeside;
-    }
-}
-
 /// <summary>Simulates on threads of this process, and keeps the runs in memory.</summary>
 /// <param name="threads">Number of concurrent runs; the first thread is the caller's.</param>
 /// <param name="store">Cached runs that need no simulation; null for none.</param>

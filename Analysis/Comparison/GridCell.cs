@@ -1,0 +1,140 @@
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>The results of one strategy in one grid row, at one fraction of affected chunks.</summary>
+/// <param name="Sensitivity">The probability that a chunk's result differs under other execution rules.</param>
+/// <param name="Runs">Runs with a result.</param>
+/// <param name="Starts">Counted process starts.</param>
+/// <param name="Exposed">The share of starts that used rules other than the specified ones.</param>
+/// <param name="Manifest">The observed share of starts that diverged.</param>
+/// <param name="AfterAnHour">The probability of diverging within an hour of exposure: see <see cref="InAnHour"/>.
+/// </param>
+/// <param name="Undetected">The share of diverged starts that went undetected.</param>
+/// <param name="Found">Seconds from a run's first divergence to its detection; infinite if undetected.</param>
+/// <param name="Lost">The values of <see cref="Losses"/>.</param>
+public sealed record GridCell(
+    string Strategy, GridCase Case, double Sensitivity, int Runs, int Starts, Estimate? Exposed, Estimate? Manifest,
+    Estimate? AfterAnHour, Estimate? Undetected, Estimate? Found, IReadOnlyList<GridLoss> Lost)
+{
+    private const double SecondsInAnHour = 3_600;
+
+    /// <summary>The metrics of time lost to an upgrade, in seconds.</summary>
+    public static readonly IReadOnlyList<MetricDefinition> Losses =
+        [DivergenceMetrics.ExecutionLost, DivergenceMetrics.NormalAfter, DivergenceMetrics.FinalityLost];
+
+    public IReadOnlyList<Measurement> Measured { get; init; } = [];
+
+    /// <summary>
+    /// The baseline for time lost: this strategy's runs in the first grid row. Null in that row itself.
+    /// </summary>
+    public IReadOnlyList<Measurement>? First { get; init; }
+
+    /// <summary>
+    /// The runs used to count chunks processed under the wrong rules. They have this cell's strategy and row, and the
+    /// grid's lowest fraction of affected chunks.
+    /// </summary>
+    public IReadOnlyList<Measurement> Exposures { get; init; } = [];
+
+    /// <summary>How long undetected divergences were observed; null without any.</summary>
+    internal FollowUp? FollowUp { get; init; }
+
+    /// <summary>The time lost to the upgrade, in one metric; null without runs.</summary>
+    public GridLoss? LossOf(MetricDefinition metric) => LossOf(metric, Measured, First);
+
+    /// <summary>
+    /// The predicted share of diverging starts: the mean over starts of 1 − (1 − s)^k, where s is the fraction of
+    /// affected chunks, and k the chunks that a start in <see cref="Exposures"/> processed under the wrong rules.
+    /// </summary>
+    /// <param name="role">The role whose starts count; null for all.</param>
+    /// <param name="theirs">The fraction of affected chunks in <see cref="Exposures"/>.</param>
+    public Estimate? GivenExposure(Role? role, double theirs) => ClusteredProportion.OfChances(
+    [
+        .. Exposures.Select(run => run.Starts.Where(start => Counts(start, Case, role)).ToArray()).Select(starts =>
+            (starts.Sum(start => Divergence.Sensitivity.Scaled(start.ManifestChance, theirs, Sensitivity)),
+                starts.Length)),
+    ]);
+
+    /// <summary>Aggregates the runs of a cell.</summary>
+    /// <param name="role">The role whose starts count; null for all.</param>
+    /// <param name="baseline">The reference runs, from the first grid row; null in that row itself.</param>
+    /// <param name="afterAnHour">The result of <see cref="InAnHour"/>.</param>
+    public static GridCell Of(string strategy, GridCase one, double sensitivity, Role? role,
+        IReadOnlyList<Measurement> runs, IReadOnlyList<Measurement>? baseline, Estimate? afterAnHour)
+    {
+        StartCounts[] counts = [.. runs.Select(run => StartCounts.Of(run.Starts, start => Counts(start, one, role)))];
+        Estimate? exposed = ClusteredProportion.Of([.. counts.Select(run => (run.Exposed, run.Starts))]);
+        Estimate? manifest = ClusteredProportion.Of([.. counts.Select(run => (run.Manifest, run.Starts))]);
+        Estimate? undetected = ClusteredProportion.Of([.. counts.Select(run => (run.Undetected, run.Manifest))]);
+        return new GridCell(strategy, one, sensitivity, runs.Count, counts.Sum(run => run.Starts),
+            exposed, manifest, afterAnHour, undetected,
+            Median.Of([.. runs.Select(run => FoundAfter(run, one, role)).OfType<Bounded>()], "s"),
+            [.. Losses.Select(metric => LossOf(metric, runs, baseline)).OfType<GridLoss>()])
+        {
+            Measured = runs,
+            First = baseline,
+            FollowUp = Comparison.FollowUp.Of(runs, start => Counts(start, one, role)),
+        };
+    }
+
+    /// <summary>
+    /// The probability that a start diverges within an hour: the mean over starts of 1 − (1 − s)^k, where k is the
+    /// number of chunks in an hour if the process used the wrong rules, otherwise 0.
+    /// </summary>
+    /// <remarks>
+    /// A fixed hour removes the dependence on how early or late the scenario upgrades a node. Use runs with a fraction
+    /// of affected chunks so low that divergence rarely stops a node, which would shorten its exposure. A chunk on
+    /// which two behaviours differ from each other counts twice in k.
+    /// </remarks>
+    /// <param name="role">The role whose starts count; null for all.</param>
+    /// <param name="theirs">The fraction of affected chunks in <paramref name="exposures"/>.</param>
+    /// <param name="sensitivity">The fraction s to predict for.</param>
+    public static Estimate? InAnHour(
+        GridCase one, Role? role, IReadOnlyList<Measurement> exposures, double theirs, double sensitivity)
+    {
+        List<(double, int)> runs = [];
+        foreach (Measurement run in exposures)
+        {
+            if (run[BlockRate.Rate.Name] is not { } blocksPerSecond) continue;
+            (int starts, double chance) = (0, 0);
+            foreach (ProcessStart start in run.Starts)
+            {
+                if (!Counts(start, one, role)) continue;
+                starts++;
+                if (!start.IsExposed) continue;
+                double perBlock = Divergence.Sensitivity.LogOfNone(
+                    Divergence.Sensitivity.Scaled(start.ManifestChance, theirs, sensitivity)) / start.ExposedBlocks;
+                chance += Divergence.Sensitivity.OfAny(perBlock * blocksPerSecond * SecondsInAnHour);
+            }
+
+            runs.Add((chance, starts));
+        }
+
+        return ClusteredProportion.OfChances(runs);
+    }
+
+    /// <summary>Seconds until the first divergence was detected; null without a divergence.</summary>
+    private static Bounded? FoundAfter(Measurement run, GridCase one, Role? role) =>
+        run.Starts.Where(start => Counts(start, one, role) && start.IsManifest)
+            .OrderBy(start => start.ManifestAtSeconds).FirstOrDefault() is not { } first ? null
+            : first.IsUndetected ? double.PositiveInfinity
+            : Math.Max(0, first.DetectedAtSeconds - first.ManifestAtSeconds);
+
+    private static bool Counts(ProcessStart start, GridCase one, Role? role) =>
+        (role is null || start.Role == role) && one.Nodes?.Contains(start.Node) != false
+        && (one.Class is { } of ? start.Class == of : start.IsNotable);
+
+    private static GridLoss? LossOf(
+        MetricDefinition metric, IReadOnlyList<Measurement> runs, IReadOnlyList<Measurement>? baseline)
+    {
+        if (runs.Count == 0) return null;
+        var set = new SetOfRuns("", runs);
+        Estimate? more = baseline is null ? null : Estimate.OfMean(
+            [.. set.Pairs(new SetOfRuns("", baseline), metric.Name).Select(pair => pair.This.Less(pair.Other))],
+            metric.Unit);
+        return new GridLoss(metric, Estimate.OfMean(set.Values(metric.Name), metric.Unit), more);
+    }
+}

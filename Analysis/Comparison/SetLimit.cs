@@ -1,0 +1,92 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>A constraint that rules out the sets that break it.</summary>
+/// <param name="Limit">The limit on a value or a difference.</param>
+/// <param name="Than">The set whose value is subtracted first, paired by seed; null for none.</param>
+/// <param name="In">The conditions under which the limit applies; empty for all, including the base case.</param>
+public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> In)
+{
+    /// <summary>
+    /// Conditions under which the limit is not checked separately, because the metric is already a probability-weighted
+    /// sum over them.
+    /// </summary>
+    public IReadOnlyList<string> NotIn { get; init; } = [];
+
+    /// <summary>The only set that it applies to; null for all.</summary>
+    internal string? Set { get; init; }
+
+    /// <summary>If it names a line of a sweep, the sets that it judges, each with its reference.</summary>
+    internal IReadOnlyDictionary<string, string?>? Pairs { get; init; }
+
+    /// <summary>Whether the difference from <see cref="Than"/> is a share of that set's value.</summary>
+    internal bool IsRelative { get; init; }
+
+    /// <summary>The metric, in the unit of the bound.</summary>
+    internal MetricDefinition Quantity =>
+        IsRelative ? Limit.Metric with { Unit = "share", Decimals = 4 } : Limit.Metric;
+
+    /// <summary>Whether the limit applies under a condition, or a comma-separated combination of conditions.</summary>
+    /// <remarks>Expectations follow the same rule. Another value of an input does not change it.</remarks>
+    public bool HoldsIn(string condition) => !NotIn.Contains(condition)
+        && (In.Count == 0 || condition.Split(',').Any(one => In.Contains(one)));
+
+    /// <summary>For instance <c>publication-delay − that of before ≥ 0 s</c>.</summary>
+    public string Text => TextOf(inPercent: false);
+
+    /// <inheritdoc cref="Limit.TextOf"/>
+    internal string TextOf(bool inPercent)
+    {
+        string name = Limit.Metric.Name;
+        string what = IsRelative ? (Limit with { Metric = Quantity }).TextOf($"change in {name} vs {Than}", true)
+            : Limit.TextOf(name + (Than is null ? "" : $" − that of {Than}"),
+                inPercent, isDifference: Than is not null);
+        if (Set is not null) what += $" with {Set}";
+        return In.Count == 0 ? what : $"{what} in {string.Join(" and ", In)}";
+    }
+
+    /// <summary>Whether the limit allows no symptom. One run with a symptom breaks it, so it needs no interval.
+    /// </summary>
+    internal bool ForbidsSymptoms => Limit.IsOnSymptoms() && Limit.Max is 0 && Than is null;
+
+    /// <summary>Whether the bound judges a set's runs under a condition.</summary>
+    internal bool Judges(string set, string condition) => AppliesTo(set) && HoldsIn(condition);
+
+    /// <summary>Whether the limit judges a set. It never judges its own reference.</summary>
+    internal bool AppliesTo(string set)
+    {
+        if (Pairs is not null) return Pairs.ContainsKey(set);
+        return Set?.Equals(set) is not false && Than?.Equals(set) is not true;
+    }
+
+    /// <summary>The set that another is compared with: in a sweep, the named line's set at the same level.</summary>
+    internal string? ReferenceOf(string set) => Pairs?.GetValueOrDefault(set) ?? Than;
+
+    /// <summary>Checks a set against this limit.</summary>
+    /// <returns>Null if the set meets the limit.</returns>
+    public Breach? Of(string set, RunsThere there) => Check(set, there) is { Verdict: not BoundVerdict.Met } check
+        ? new Breach(this, there.Condition, check.Estimate, IsShown: check.Verdict is BoundVerdict.Missed)
+        : null;
+
+    /// <summary>The estimate that the limit is compared with; null if there is none.</summary>
+    internal Estimate? EstimateOf(string set, RunsThere there) => Check(set, there)?.Estimate;
+
+    /// <summary>The runs of a set that break the limit, however few they are; null for none.</summary>
+    public RareBreach? RareOf(string set, RunsThere there)
+    {
+        // For a metric of the observation window, the limit applies to the mean, which already includes rare runs.
+        if (Limit.Metric.IsOfWindow || Check(set, there) is not { } check) return null;
+        if (Than is not null && check.Cause is UnknownCause.Untested) return null;
+        Bounded[] all = [.. check.Runs.Select(run => run.Found.Value).OfType<Bounded>()];
+        Bounded[] beyond = [.. all.Where(one => !Limit.IsMet(one)).OrderByDescending(one => Limit.Excess(one.Value))];
+        return beyond.Length == 0 ? null : new RareBreach(this, there.Condition, beyond.Length, all.Length, beyond[0])
+        {
+            Symptoms = Limit.SymptomsIn([.. check.Runs.Select(run => run.Run).OfType<Measurement>()]),
+        };
+    }
+
+    private SetCheck? Check(string set, RunsThere there) =>
+        AppliesTo(set) ? BoundJudge.OfLimits.Judge(this, set, there) : null;
+}

@@ -1,0 +1,16 @@
+namespace FlowSim.Analysis.Measures;
+
+/// <summary>Computes some metrics from the trace of one run.</summary>
+public interface IMeter
+{
+    /// <summary>Handles a trace event from a node of any role.</summary>
+    void On(in TraceEvent entry);
+
+    void End(SimTime at)
+    {
+    }
+
+    /// <summary>Writes the measured values to the sheet.</summary>
+    /// <param name="result">The run's message counts; null if unavailable.</param>
+    void Report(MetricSheet sheet, SimTime end, RunResult? result);
+}

@@ -1,0 +1,114 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+using static FlowSim.Analysis.Measures.Criterion;
+using static FlowSim.Analysis.Measures.MarginReasons;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>The block-time controllers' error (their estimated deviation from the epoch schedule), per view.</summary>
+/// <remarks>
+/// Each observed view's mean error holds until the next observation, so the integral includes the time of skipped
+/// views. Views arrive in ascending order, once complete. They are assigned to epochs as committed on chain, including
+/// extensions.
+/// </remarks>
+public sealed class ControllerErrors(ObservedCommittee committee, EpochEnds ends)
+{
+    public static readonly MetricDefinition Integral = new("controller-iae", "s*s",
+        "Integral of the cruise controller's absolute error over time after the warm-up, per completed epoch. The "
+        + "error is how many seconds the epoch is behind schedule, averaged per view over the consensus nodes that are "
+        + "not catching up.",
+        Relative(Good.Lower, 0.05, Chosen), Unfinished.Overdue, 0)
+    { Needs = Requirement.WholeEpoch, Headline = "integrated controller error" };
+
+    public static readonly MetricDefinition Max = new("controller-error-max", "s",
+        "Largest cruise controller error in any view after the warm-up: how far the epoch fell behind schedule. The "
+        + "error is averaged per view over the consensus nodes that are not catching up.",
+        Absolute(Good.Zero, 0.1, Settled), Unfinished.Nothing, 3)
+    { IsExtreme = true, Label = "maximum controller error" };
+
+    public static readonly MetricDefinition Min = new("controller-error-min", "s",
+        "Smallest cruise controller error in any view after the warm-up: negative if the epoch ran ahead of schedule. "
+        + "The error is averaged per view over the consensus nodes that are not catching up.",
+        Absolute(Good.Zero, 0.1, Settled), Unfinished.Nothing, 3)
+    { IsExtreme = true, Label = "minimum controller error" };
+
+    public static readonly MetricDefinition Spread = new("controller-error-spread", "s",
+        "Range (maximum minus minimum) of the cruise controller error across consensus nodes, averaged over the views "
+        + "after the warm-up. Excludes nodes that are catching up.",
+        Absolute(Good.Lower, 0.01, Unresolved), Unfinished.Nothing, 4)
+    { Label = "controller error spread" };
+
+    private readonly double[] integrals = new double[committee.PlannedEpochs];
+    private double max = double.NegativeInfinity;
+    private double min = double.PositiveInfinity;
+    private double spreadSum;
+    private long views;
+    private ulong previousView;
+    private double previousError;
+    private double previousAt;
+
+    public static void Observed(ref ViewSlot slot, in ControllerObservation observation)
+    {
+        slot.Observations++;
+        slot.ObservedAtSum += observation.At.Nanoseconds;
+        slot.TargetSum += observation.Target.Nanoseconds;
+        slot.ErrorSum += observation.ErrorSeconds;
+        slot.ErrorMin = Math.Min(slot.ErrorMin, observation.ErrorSeconds);
+        slot.ErrorMax = Math.Max(slot.ErrorMax, observation.ErrorSeconds);
+    }
+
+    public void Take(in ViewSlot slot)
+    {
+        if (slot.Observations == 0 || slot.View < committee.FirstCounted) return;
+        double at = slot.MeanObservedAt;
+        double error = slot.MeanError;
+        if (views > 0 && EpochOf(previousView) is var epoch and >= 0)
+        {
+            integrals[epoch] += Math.Abs(previousError) * Math.Max(0, at - previousAt);
+        }
+
+        views++;
+        max = Math.Max(max, error);
+        min = Math.Min(min, error);
+        spreadSum += slot.ErrorMax - slot.ErrorMin;
+        (previousView, previousError, previousAt) = (slot.View, error, at);
+    }
+
+    public void Report(MetricSheet sheet, SimTime end)
+    {
+        if (views == 0) return;
+        sheet.Put(Max, new Bounded(max, IsLeaving(max) ? Bound.AtLeast : Bound.None));
+        sheet.Put(Min, new Bounded(min, IsLeaving(min) ? Bound.AtMost : Bound.None));
+        sheet.Put(Spread, spreadSum / views);
+        double sum = 0;
+        int ended = 0;
+        Bound bound = Bound.None;
+        for (int epoch = 0; epoch < committee.Epochs.Count; epoch++)
+        {
+            bool isCounted = committee.FirstCounted <= committee.Epochs[epoch].Timing.FinalView.Value;
+            bool isOverdue = ends.IsOverdue(epoch, end);
+            if (!isCounted || !(isOverdue || ends.HasEnded(epoch))) continue;
+            if (isOverdue) bound = Bound.AtLeast;
+            sum += integrals[epoch];
+            ended++;
+        }
+
+        if (ended > 0) sheet.Put(Integral, new Bounded(sum / ended, bound));
+    }
+
+    /// <summary>
+    /// Whether the run ended off schedule at this extreme of the controller's error, which may thus have grown further.
+    /// </summary>
+    private bool IsLeaving(double extreme) =>
+        Math.Abs(extreme) > Recovery.BandSeconds && extreme.Equals(previousError);
+
+    private int EpochOf(ulong view)
+    {
+        for (int epoch = 0; epoch < committee.Epochs.Count; epoch++)
+        {
+            if (committee.Epochs[epoch].Contains(new View(view))) return epoch;
+        }
+
+        return -1;
+    }
+}

@@ -1,0 +1,125 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+using FlowSim.Specs;
+using static FlowSim.Analysis.Measures.Criterion;
+using static FlowSim.Analysis.Measures.MarginReasons;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Settling time: how long the controllers take to get back on schedule after a disturbance.</summary>
+/// <remarks>
+/// Recovery is the first observed view from which the error in true time stays small for <see cref="HoldViews"/>
+/// views: an error that merely crosses zero leaves the band sooner. Later views are ignored, so the time does not
+/// depend on when the run ends. A run that ends before recovery gives a censored value: its time off schedule.
+/// Permanent faults count as part of the environment.
+/// </remarks>
+public sealed class Recovery(ObservedCommittee committee)
+{
+    private static readonly Requirement Disturbance = new(
+        "a fault that ends before the run does, a 'behind-schedule' of 2s or more, or a live change or restart of "
+            + "consensus nodes",
+        spec => StartOf(spec) < spec.Stop.Time || PlannedDisturbances.MayChangeConsensus(spec));
+
+    public static readonly MetricDefinition Time = new("recovery-time", "s",
+        "Longest time from the end of a [disturbance](../statistics.md#periods) of consensus until the epoch is back "
+        + "on schedule, meaning that it stays within ±1.25 s of it for 50 consecutive views, in true time. If a "
+        + "run's only disturbances are faults, it counts from the last one that ends.",
+        Absolute(Good.Lower, 10, TenViews), Unfinished.UpToTheEnd, 2)
+    { Needs = Disturbance, Headline = "schedule recovery time", IsOccasional = true };
+
+    public static readonly MetricDefinition Unrecovered = new("unrecovered", "share",
+        "Share of runs that ended before the epoch was back on schedule (as defined for recovery-time), among runs "
+        + "that measure recovery-time.",
+        NoneIsBest, Unfinished.Failed, 2)
+    { Needs = Disturbance, Headline = "share of unrecovered runs", IsOccasional = true };
+
+    internal static readonly MetricDefinition Overshoot = new("overshoot", "s",
+        "How far the epoch ran ahead of schedule during its recovery, in true time. It counts "
+        + "until the epoch has recovered and its error has had no new low for 50 views. Censored if the run ended "
+        + "first. If a start or a change left the epoch ahead of schedule, it is how far the epoch fell behind.",
+        Absolute(Good.Lower, 0.5, Chosen), Unfinished.UpToTheEnd, 1)
+    { Needs = Disturbance, Label = "overshoot", IsOccasional = true, IsExtreme = true };
+
+    /// <summary>Largest |mean error| that counts as on schedule, seconds.</summary>
+    /// <remarks>With flow-go's gains, a fault-free network of 94 nodes oscillates by up to 1.1 s within an
+    /// hour.</remarks>
+    public const double BandSeconds = 1.25;
+
+    /// <summary>Required consecutive views on schedule: the memory of flow-go's default integrator (N_itg).</summary>
+    public const int HoldViews = 50;
+
+    private readonly double start = committee.RecoveryStart?.TotalSeconds ?? double.PositiveInfinity;
+
+    /// <summary>The sign of the error to recover from. An overshoot has the other one. It is 0 until known.
+    /// </summary>
+    private int side = committee is { StartsAhead: true, LastFaultEnd: null } ? -1 : 1;
+
+    private double since;
+    private double overshoot;
+    private int views;
+    private double lowest = double.PositiveInfinity;
+    private int viewsSinceLowest;
+
+    /// <summary>Times the recovery from whichever error the schedule has at a given time.</summary>
+    internal Recovery(ObservedCommittee committee, SimTime from)
+        : this(committee) => (start, side) = (from.TotalSeconds, 0);
+
+    /// <summary>When the schedule had recovered, in seconds; null if it has not.</summary>
+    internal double? RecoveredAt => views == HoldViews ? since : null;
+
+    /// <summary>For how long the error stayed beyond the band on its first side, before any overshoot.</summary>
+    internal double CatchUpSeconds { get; private set; }
+
+    /// <summary>Whether the response to the fault is over, so that a later lead is noise. Recovery alone does not show
+    /// that: a slow controller may take longer than <see cref="HoldViews"/> to cross the band.</summary>
+    internal bool HasSettled => views == HoldViews && viewsSinceLowest >= HoldViews;
+
+    /// <summary>When the last temporary fault ends, or else 0 if the run starts off schedule; otherwise null.</summary>
+    internal static SimTime? StartOf(RunSpec spec) =>
+        ObservedCommittee.LastEnd(spec) ?? (StartsOffSchedule(spec) ? SimTime.Zero : null);
+
+    internal static bool StartsOffSchedule(RunSpec spec) => Math.Abs(InitialDelay(spec)) > BandSeconds;
+
+    /// <summary>Whether a metric is one of the three of the recovery.</summary>
+    internal static bool Has(string metric) => metric is "recovery-time" or "unrecovered" or "overshoot";
+
+    /// <summary>Whether a metric of the recovery is censored in a run because its network never settles.</summary>
+    internal static bool NeverEnds(string metric, Measurement run) =>
+        (Has(metric) || metric is RunPeriods.RecoveryLength) && run.Periods is { NeverSettles: true }
+        && run.Find(metric) is { Bound: not Bound.None };
+
+    /// <summary>The time in seconds until which the epoch was certainly off schedule.</summary>
+    internal double OffScheduleUntil(SimTime end) => views > 0 ? since : end.TotalSeconds;
+
+    /// <summary>The seconds by which a run starts behind schedule; negative if it is ahead.</summary>
+    internal static double InitialDelay(RunSpec spec) =>
+        (double)spec.Epochs[0].TargetDurationSeconds - spec.Epochs[0].TargetEnd;
+
+    /// <summary>Adds a completed view; views arrive in ascending order.</summary>
+    public void Take(in ViewSlot slot)
+    {
+        if (slot.Observations == 0) return;
+        double at = slot.TrueObservedAt;
+        if (at < start || HasSettled) return;
+        if (side == 0) side = slot.ScheduleError < -BandSeconds ? -1 : 1;
+        double error = side * slot.ScheduleError;
+        overshoot = Math.Max(overshoot, 0 - error);
+        bool isStillBehind = views < HoldViews && error > BandSeconds && overshoot <= BandSeconds;
+        if (isStillBehind) CatchUpSeconds = at - start;
+        if (isStillBehind || error < lowest) (lowest, viewsSinceLowest) = (error, 0);
+        else viewsSinceLowest++;
+        if (views == HoldViews) return;
+        if (Math.Abs(error) > BandSeconds) views = 0;
+        else if (views++ == 0) since = at;
+    }
+
+    public void Report(MetricSheet sheet, SimTime end)
+    {
+        if (!committee.MayCruise || start >= end.TotalSeconds) return;
+        bool isRecovered = views == HoldViews;
+        sheet.Put(Unrecovered, isRecovered ? 0 : 1);
+        double off = OffScheduleUntil(end) - start;
+        sheet.Put(Time, new Bounded(off, isRecovered ? Bound.None : Bound.AtLeast));
+        sheet.Put(Overshoot, new Bounded(overshoot, HasSettled ? Bound.None : Bound.AtLeast));
+    }
+}

@@ -1,0 +1,88 @@
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Accumulated measurements of one view; sums are over nodes.</summary>
+public struct ViewSlot
+{
+    public ulong View;
+    public ulong Block;
+    public long PublishedAt;
+    public ulong SecondBlock;
+    public long SecondPublishedAt;
+    public int Publications;
+    public long Delay;
+    public int Entries;
+    public long EntrySum;
+    public int Stays;
+    public long StaySum;
+    public int Observations;
+    public long ObservedAtSum;
+    public long TargetSum;
+    public double ErrorSum;
+    public double ErrorMin;
+    public double ErrorMax;
+    public int Finalities;
+    public long FinalitySum;
+    public bool IsFinalized;
+    internal double PTermSum;
+    internal double ITermSum;
+    internal double DTermSum;
+    internal double IntegralMin, IntegralMax, Ki, IntegratorSamples;
+    internal int Timeouts;
+    internal int Offline;
+    internal bool EndedByTc;
+    internal int LateStays;
+    internal long LateStaySum;
+
+    /// <summary>By how many seconds the observers' clocks were ahead of true time.</summary>
+    internal double ClockOffsetSum;
+
+    /// <summary>Controller outputs clamped to the lower limit, minus those clamped to the upper one.</summary>
+    internal int Clamps;
+
+    /// <summary>The mean controller error over the nodes that observed the view's block.</summary>
+    public readonly double MeanError => Observations == 0 ? double.NaN : ErrorSum / Observations;
+
+    /// <summary>Mean instant at which nodes observed the view's block, seconds.</summary>
+    public readonly double MeanObservedAt => Mean(Observations, ObservedAtSum);
+
+    /// <inheritdoc cref="ViewRow.ScheduleErrorSeconds"/>
+    internal readonly double ScheduleError => MeanError - MeanClockOffset;
+
+    /// <summary><see cref="MeanObservedAt"/> in true time, instead of by the nodes' clocks.</summary>
+    internal readonly double TrueObservedAt => MeanObservedAt - MeanClockOffset;
+
+    private readonly double MeanClockOffset => Observations == 0 ? 0 : ClockOffsetSum / Observations;
+
+    /// <summary>The view as a row of the series.</summary>
+    /// <param name="leader">Name of the node that leads it.</param>
+    public readonly ViewRow ToRow(string leader) => new(
+        View, leader, Mean(Publications == 0 ? 0 : 1, PublishedAt),
+        Mean(Entries, EntrySum), MeanStay, MeanError, Mean(Observations, TargetSum),
+        Mean(Publications == 0 ? 0 : 1, Delay), Mean(Finalities, FinalitySum), IsFinalized)
+    {
+        PTermSeconds = MeanTerm(PTermSum),
+        ITermSeconds = MeanTerm(ITermSum),
+        DTermSeconds = MeanTerm(DTermSum),
+        ClockOffsetSeconds = MeanClockOffset,
+        Timeouts = Timeouts,
+        EndedByTc = EndedByTc,
+        PromptDurationSeconds = LateStays == 0 ? double.NaN : Mean(Stays - LateStays, StaySum - LateStaySum),
+        Offline = Entries == 0 ? null : Offline,
+    };
+
+    /// <summary>
+    /// A PID term's mean, rounded to microseconds, which halves its size in a run record. Adding 0 turns -0 into 0.
+    /// </summary>
+    private readonly double MeanTerm(double sum) =>
+        Observations == 0 ? double.NaN : Math.Round(sum / Observations * 1e6) / 1e6 + 0.0;
+
+    private static double Mean(int count, long nanoseconds) =>
+        count == 0 ? double.NaN : nanoseconds / (double)count / SimDuration.NanosecondsPerSecond;
+
+    /// <summary>
+    /// Mean time in the view; NaN until all nodes that entered have left, as early leavers would bias the mean.
+    /// </summary>
+    private readonly double MeanStay => Stays == Entries ? Mean(Stays, StaySum) : double.NaN;
+}

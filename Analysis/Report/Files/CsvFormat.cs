@@ -1,0 +1,138 @@
+using System.IO;
+using CsvHelper;
+using CsvHelper.Configuration;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The CSV dialect in every locale: comma separator, decimal point, line feed.</summary>
+public static class CsvFormat
+{
+    /// <summary>CsvHelper quotes only the line break that it writes, but readers also end a row at a carriage return.
+    /// </summary>
+    private static readonly CsvConfiguration Dialect = new(CultureInfo.InvariantCulture)
+    {
+        NewLine = "\n",
+        ShouldQuote = cell => ConfigurationFunctions.ShouldQuote(cell) || cell.Field.AsSpan().Contains('\r'),
+    };
+
+    /// <summary>Writes a header and the rows, and leaves the writer open. In a report each line ends with the scenario
+    /// file's name and the build.</summary>
+    public static void Write<TRow>(TextWriter text, IReadOnlyList<Column<TRow>> columns, IEnumerable<TRow> rows) =>
+        Write(text, columns, columns.Count, columns.Count, rows);
+
+    /// <summary>Writes a table that gained columns after a release, keeping the released columns' positions.</summary>
+    /// <param name="beforeOrigin">How many columns precede <c>file</c> and <c>program</c>.</param>
+    /// <param name="beforeClock">How many columns precede <c>time-compression</c>: those of 0.2.0.</param>
+    internal static void Write<TRow>(TextWriter text, IReadOnlyList<Column<TRow>> columns, int beforeOrigin,
+        int beforeClock, IEnumerable<TRow> rows) =>
+        WriteBare(text, Column<TRow>.NewestLast(
+            [
+                .. columns.Take(beforeOrigin), .. (text as ReportText)?.Origin<TRow>() ?? [],
+                .. columns.Take(beforeOrigin..beforeClock), .. (text as ReportText)?.Clock<TRow>() ?? [],
+                .. columns.Skip(beforeClock), .. (text as ReportText)?.Gaps<TRow>() ?? [],
+            ]), rows);
+
+    /// <summary>Writes a table of estimates, followed by their qualifiers, the swept factors, and the period of any
+    /// latency under a temporary fault.</summary>
+    /// <param name="released">The number of columns before <c>file</c>, and before <c>time-compression</c>.</param>
+    /// <param name="about">Identifies a row's estimate.</param>
+    /// <param name="difference">The censoring of a row's difference; null if the table has none.</param>
+    internal static void WriteQualified<TRow>(TextWriter text, IReadOnlyList<Column<TRow>> columns,
+        (int BeforeOrigin, int BeforeClock)? released, IEnumerable<TRow> rows, Func<TRow, Estimated> about,
+        Func<TRow, Bound?>? difference = null)
+    {
+        var report = text as ReportText;
+        Column<TRow> own = new("qualifiers", "", row => Names(Of(about(row))));
+        IEnumerable<Column<TRow>> factors = FactorColumns.Of(rows.TakeWhile(row => !about(row).OmitsFactors),
+            row => ResultOf(about(row))?.LevelsOf(about(row).Set) ?? [],
+            [.. columns.Select(column => column.Name), own.Name]);
+        bool hasPeriods = report?.Results.Any(result => result.FaultPeriods is not null) is true
+            && rows.Any(row => LengthOf(about(row)) is not null);
+        Write(text,
+            [
+                .. columns, own, .. difference is null ? (Column<TRow>[])[]
+                    : [new("difference-qualifiers", "", row => Names(Qualification.Of(difference(row))))],
+                .. factors.Select(factor => new Column<TRow>(factor.Name, "", factor.Text) { IsAfter040 = true }),
+                .. hasPeriods
+                    ? [new("run-length", "", row => LengthOf(about(row))) { IsAfter040 = true }]
+                    : (Column<TRow>[])[],
+                .. rows.Any(row => NeverShare(about(row)) is not null)
+                    ? [new("never-share", "", row => NeverShare(about(row))) { IsAfter040 = true }]
+                    : (Column<TRow>[])[],
+            ], released?.BeforeOrigin ?? columns.Count, released?.BeforeClock ?? columns.Count, rows);
+
+        double? LengthOf(Estimated one) => one.Metric is { Name: var metric } && ResultOf(one) is { } result
+            ? PeriodText.Of(result, metric, one.Condition ?? result.Conditions[0]).FirstOrDefault()?.RunSeconds
+            : null;
+
+        double? NeverShare(Estimated one)
+        {
+            if (one is not { Censoring: Bound.AtLeast, Metric.Name: var metric } || ResultOf(one) is not { } result)
+                return null;
+            string condition = one.Condition ?? result.Conditions[0];
+            return EndlessQuantiles.InMedianRun(KeyMetricText.RunsOf(result, one.Set, condition), metric)?.Share;
+        }
+
+        ScenarioResult? ResultOf(Estimated one) => report?.Results.FirstOrDefault(result =>
+            result.Scenario == (one.Scenario ?? result.Scenario));
+
+        Qualifier[] Of(Estimated one)
+        {
+            ScenarioResult? result = ResultOf(one);
+            return
+            [
+                .. Qualification.Of(one.Censoring, one.Condition),
+                .. Qualification.OfStudy(
+                    (report?.Compression ?? result?.TimeCompression) is { } compression && one.IsBiased(compression),
+                    result?.IsInFlowGo(one.Set) ?? true),
+                .. Qualification.OfRisk(result, one.Set, one.Condition, one.Metric?.Name),
+            ];
+        }
+
+        static string Names(Qualifier[] some) => string.Join(' ', some.Select(Strings.NameOf));
+    }
+
+    /// <summary>Writes only the given columns, without the provenance columns.</summary>
+    public static void WriteBare<TRow>(TextWriter text, IReadOnlyList<Column<TRow>> columns, IEnumerable<TRow> rows)
+    {
+        using CsvWriter csv = WriterOn(text);
+        foreach (Column<TRow> column in columns) csv.WriteField(Quote.NoFormula(column.Name));
+        csv.NextRecord();
+        foreach (TRow row in rows)
+        {
+            foreach (Column<TRow> column in columns) csv.WriteField(Quote.NoFormula(column.Text(row)));
+            csv.NextRecord();
+        }
+    }
+
+    /// <summary>A writer that quotes fields as RFC 4180 asks, and leaves the text open.</summary>
+    internal static CsvWriter WriterOn(TextWriter text) => new(text, Dialect, leaveOpen: true);
+
+    /// <summary>Formats a run's value. Censored values are non-numeric, so that scripts cannot average them as exact
+    /// ones.</summary>
+    public static string Figure(Bounded? value) => value switch
+    {
+        null => "",
+        { Bound: Bound.None } known => Number(known.Value),
+        { Bound: Bound.AtLeast } least => $">={Number(least.Value)}",
+        { Bound: Bound.AtMost } most => $"<={Number(most.Value)}",
+        { Bound: Bound.InPart } part => $"{Number(part.Value)} until the chain stood still",
+        _ => throw new InvalidOperationException($"{value} has no text"),
+    };
+
+    /// <summary>A number at full precision; empty if unmeasured. A one-sided censored interval has <c>inf</c> as its
+    /// upper end or <c>open</c> as its lower end, since spreadsheets read -inf as a formula.</summary>
+    private static string Number(double? value) => value switch
+    {
+        null or double.NaN => "",
+        double.PositiveInfinity => "inf",
+        double.NegativeInfinity => "open",
+        // The same text as below, several times as fast.
+        double whole and >= 1 and < 1e15 when double.IsInteger(whole) =>
+            ((long)whole).ToString(CultureInfo.InvariantCulture),
+        { } known => known.ToString("R", CultureInfo.InvariantCulture),
+    };
+}

@@ -1,0 +1,91 @@
+using System.Diagnostics.CodeAnalysis;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>One occurrence of a finding, in one scope: a set and condition, or the whole study.</summary>
+internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
+{
+    /// <summary>The set's display name; null to use the name in <c>Scope</c>.</summary>
+    public string? Name { get; init; }
+
+    public ResultStatus Status { get; init; }
+
+    /// <summary>Selects the affected runs of the scope; null if the finding's rule does.</summary>
+    public Func<Measurement, bool>? IsIn { get; init; }
+
+    /// <summary>What held up an affected run; null if the finding has no such causes.</summary>
+    public Func<Measurement, Blocker?>? CauseIn { get; init; }
+
+    /// <summary>Whether it is a symptom that only follows from halts, or follows from another finding.</summary>
+    public bool IsConsequence { get; init; }
+
+    /// <summary>Whether graver symptoms explain it, even if they ended.</summary>
+    public bool IsExplained { get; init; }
+
+    /// <summary>Whether it is a symptom that only diverged nodes have.</summary>
+    public bool FollowsDivergence { get; init; }
+
+    /// <summary>Whether its runs had the problem only after the counted period.</summary>
+    public bool IsLate { get; init; }
+
+    /// <summary>The same within the counted period and after it; null if only the runs' metrics tell these apart.
+    /// </summary>
+    public Occurrence[]? Parts { get; init; }
+
+    /// <summary>Whether a rollout's health gate is the cause in all affected runs.</summary>
+    public bool IsByGate { get; init; }
+
+    /// <inheritdoc cref="NeededDuration.Of"/>
+    public string? Duration { get; init; }
+
+    /// <summary>Whether the evidence's value is a lower bound.</summary>
+    public bool IsLowerBound { get; init; }
+
+    /// <summary>The size of the finding in the affected runs, such as their longest stall; null if it has none.
+    /// </summary>
+    public Figure? Size { get; init; }
+
+    /// <summary>The longest stall of its runs, in an outcome on stalls.</summary>
+    public RunStall? Longest { get; init; }
+
+    /// <summary>The affected runs, which <see cref="AffectedRuns"/> fills in.</summary>
+    public IReadOnlyList<Measurement> Runs { get; init; } = [];
+
+    /// <summary>The operators that a finding on large operators is about.</summary>
+    public LargeOperators? Large { get; init; }
+
+    /// <summary>The overload of the median run, in a finding on that symptom.</summary>
+    public Overload? Overload { get; init; }
+
+    /// <summary>Whether only a growing latency suggests an overload, which is no symptom.</summary>
+    public bool IsTrendOnly { get; init; }
+
+    /// <summary>What changed no run, in a finding on that.</summary>
+    public UnchangedInput? Unchanged { get; init; }
+
+    /// <summary>An affected run that has no measurement.</summary>
+    public RunKey? Unmeasured { get; init; }
+
+    public RunKey[] Keys => Unmeasured is { } key ? [key] : [.. Runs.Select(run => run.Key)];
+
+    /// <summary>All affected runs, of which <see cref="Keys"/> may have only an example.</summary>
+    [AllowNull]
+    public RunKey[] Affected { get => field ?? Keys; init; }
+
+    /// <summary>The circumstance of a halt, such as the setting of emergency sealing; null for none.</summary>
+    public string? Proviso { get; init; }
+
+    /// <summary>What happened, if that is more exact than the label of its finding.</summary>
+    public string? Label { get; init; }
+
+    /// <summary>Text to add to the run counts, or the whole sentence if there are no counts.</summary>
+    public Prose? Detail { get; init; }
+
+    /// <summary>
+    /// Whether the report's conclusion already states this finding. If so, the finding is printed only as a note.
+    /// </summary>
+    public bool IsInAnswer { get; init; }
+}

@@ -1,0 +1,69 @@
+using ScottPlot;
+
+namespace FlowSim.Analysis.Report.Plots;
+
+/// <summary>A set's colour, line pattern and marker, each of which alone distinguishes up to five sets.</summary>
+/// <remarks>The colours are those of the HTML report's light theme, in which only the baseline is grey.</remarks>
+public sealed record SetStyle(Color Color, LinePattern Pattern, MarkerShape Marker)
+{
+    /// <summary>Width of a line in pixels.</summary>
+    public float LineWidth { get; init; } = 4;
+
+    internal MarkerStyle MarkerStyle => new(Marker, 16, Color) { LineWidth = 3, LineColor = Color };
+
+    private static readonly Color[] Colors =
+    [
+        .. ((string[])["#545f70", "#0b63c5", "#b25100", "#7b42bd", "#00757a", "#b12b7c", "#6b6a00", "#7a4b35"])
+            .Select(hex => Color.FromHex(hex)),
+    ];
+
+    private static readonly LinePattern[] Patterns =
+    [
+        LinePattern.Solid, new([24, 10], 0, "Dash"), new([4, 6], 0, "Dot"),
+        new([24, 7, 4, 7], 0, "DashDot"), new([10, 5], 0, "ShortDash"),
+    ];
+
+    /// <summary>The HTML report's markers of sets.</summary>
+    private static readonly MarkerShape[] Markers =
+    [
+        MarkerShape.FilledSquare, MarkerShape.FilledCircle, MarkerShape.FilledDiamond, MarkerShape.FilledTriangleUp,
+        MarkerShape.FilledTriangleDown,
+    ];
+
+    /// <summary>The style of the i-th set; combinations repeat only after 35 sets.</summary>
+    public static SetStyle Of(int index) => new(Colors[index == 0 ? 0 : 1 + (index - 1) % (Colors.Length - 1)],
+        Patterns[index % Patterns.Length], Markers[index % Markers.Length]);
+}
+
+/// <summary>Restores dash patterns in SVG, where ScottPlot omits patterned lines.</summary>
+/// <remarks>Curves are drawn solid, with the set's index encoded as extra 64ths of a pixel in width. Post-processing
+/// restores the true width and pattern.</remarks>
+public static class SvgDashes
+{
+    private const float WidthStep = 1f / 64;
+
+    /// <summary>The i-th set's style, solid and with its identifying width.</summary>
+    public static SetStyle StyleOf(int index)
+    {
+        SetStyle style = SetStyle.Of(index);
+        float width = style.LineWidth + (index + 1) * WidthStep;
+        return style with { Pattern = LinePattern.Solid, LineWidth = width };
+    }
+
+    public static string Restore(string svg, int sets)
+    {
+        for (int i = 0; i < sets; i++)
+        {
+            SetStyle style = SetStyle.Of(i);
+            string lengths = string.Join(',', Array.ConvertAll(style.Pattern.Intervals, Text));
+            string dashes = lengths.Length == 0 ? "" : $" stroke-dasharray=\"{lengths}\"";
+            svg = svg.Replace(Width(StyleOf(i)), Width(style) + dashes);
+        }
+
+        return svg;
+    }
+
+    private static string Width(SetStyle style) => $"stroke-width=\"{Text(style.LineWidth)}\"";
+
+    private static string Text(float value) => value.ToString("0.######", CultureInfo.InvariantCulture);
+}

@@ -1,0 +1,114 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Faults;
+using FlowSim.Specs;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>One run, with its faults and halt mapped to views.</summary>
+internal sealed class ControllerRun(Measurement run, RunSpec? spec)
+{
+    public Measurement Run => run;
+
+    public ulong First => Rows[0].View;
+
+    public ulong Last => Rows[^1].View;
+
+    /// <summary>Where the run stopped making progress; null if it stayed live.</summary>
+    public HaltMark? Halt => SinceOf(run) is var (seconds, what)
+        ? new HaltMark(ViewAt(seconds), Invariant($"{what} after {seconds:0} s"))
+        : null;
+
+    /// <summary>The second from which the recovery time counts; null unless there is exactly one.</summary>
+    public double? RecoveryStart => spec is not null && RecoveryTimes.HasOneStart(run.Periods?.Disturbances ?? [])
+        ? Recovery.StartOf(spec)?.TotalSeconds
+        : null;
+
+    /// <summary>The view that completes the recovery, or the last one; null with nothing to recover from.</summary>
+    public ViewRow? Settled
+    {
+        get
+        {
+            // After a change, the rest of the run shows what the new settings do.
+            if (RecoveryStart + run[Recovery.Time.Name] is not { } at) return null;
+            ulong view = ViewAt(at) + Recovery.HoldViews;
+            return Rows.LastOrDefault(row => row.View <= view && double.IsFinite(row.EnteredSeconds));
+        }
+    }
+
+    /// <summary>The scenario's faults, and the times in which outages or an upgrade kept nodes offline.</summary>
+    public IReadOnlyList<FaultSpan> Faults => field ??= [.. Injected().Distinct().Concat(Outages())];
+
+    /// <summary>The controller's gains as text, such as <c>KP 2, KI 0.6, KD 3</c>.</summary>
+    public string Gains => run.Views.Settings
+        .Select(one => !one.IsEnabled ? "cruise control disabled"
+            : one.IsOwnRule ? "own controller, no PID terms"
+            : Invariant($"KP {one.Kp}, KI {one.Ki}, KD {one.Kd}"))
+        .Distinct().ToArray() switch
+    {
+        [] => "",
+        [var only] => only,
+        _ => "gains change during the run",
+    };
+
+    private IReadOnlyList<ViewRow> Rows => run.Views.Rows;
+
+    /// <summary>When a run forked, halted or stopped sealing; null if it did none of these.</summary>
+    public static (double Seconds, string What)? SinceOf(Measurement run)
+    {
+        if (run.ForkedSince is { } fork) return (fork.TotalSeconds, "forked");
+        if (RunStalls.HaltOf(run) is not { IsOpen: true, Simulated.From: { } since } halt) return null;
+        return (since.TotalSeconds, RunHalt.KindOf(halt) switch
+        {
+            HaltKind.Finalization => "halted",
+            HaltKind.Sealing => "sealing stalled",
+            _ => "stalled",
+        });
+    }
+
+    private IEnumerable<FaultSpan> Injected()
+    {
+        if (spec is null) return [];
+        // Unless the chain halted, omit faults that begin after the run's last view entry.
+        double end = run.Halted is not null ? double.PositiveInfinity
+            : Rows.LastOrDefault(row => double.IsFinite(row.EnteredSeconds)).EnteredSeconds;
+        Window always = new(SimTime.Zero, SimTime.Never);
+        return
+            from fault in spec.NodeFaults.Where(one => one.Nodes.Members.Length > 0)
+                .Select(one => (one.During, Text: $"{one.Effect.Wording.Label} of {Nodes(one.Nodes)}"))
+                .Concat(spec.LinkFaults.Select(one => (one.During, Text: one.Label)))
+                .Concat(spec.Liars.Select(one => (During: always, Text: $"Byzantine: {Nodes(one.Nodes)}")))
+            let start = fault.During.From.TotalSeconds
+            let stop = fault.During.Until.TotalSeconds
+            let until = fault.During.Until == SimTime.Never ? Last + int.MaxValue : ViewAt(stop)
+            where start <= end
+            select new FaultSpan(ViewAt(start), until, fault.Text + (fault.During == always ? ""
+                : fault.During.Until == SimTime.Never ? Invariant($" from {start:0.#} s")
+                : Invariant($", {start:0.#} to {stop:0.#} s")));
+
+        static string Nodes(NodeSet nodes) => Strings.Count(nodes.Members.Length, "node");
+    }
+
+    private IEnumerable<FaultSpan> Outages()
+    {
+        if (spec is { Outages: null, Upgrade: null }) yield break;
+        FaultSpan? open = null;
+        int count = 0;
+        foreach (ViewRow row in Rows)
+        {
+            if (row.Offline is { } now && now != count)
+            {
+                if (open is not null) yield return open;
+                (count, open) = (now, now == 0 ? null : new FaultSpan(row.View, row.View, Invariant($"{now} offline")));
+            }
+
+            if (open is not null) open = open with { Until = row.View };
+        }
+
+        if (open is not null) yield return open;
+    }
+
+    private ulong ViewAt(double seconds) => Rows.LastOrDefault(row => row.EnteredSeconds <= seconds, Rows[0]).View;
+}

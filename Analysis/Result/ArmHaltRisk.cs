@@ -1,0 +1,96 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>One set's halt risk under one condition.</summary>
+/// <param name="Halts">The runs that halted at the scenario's own share; if weighted, those of the base case.</param>
+public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
+{
+    /// <summary>The condition of the mean over the conditions that have a chance.</summary>
+    internal const string ByChance = "weighted by chance";
+
+    /// <summary>What the estimate does not cover, so that direct runs give the risk; null if it applies.</summary>
+    public string? DirectBecause { get; init; }
+
+    /// <summary>The mean number of critical chunks.</summary>
+    public double? CriticalChunks { get; init; }
+
+    /// <summary>The most critical chunks that the confidence intervals allow a run. It is an assumption.</summary>
+    public int? MostCriticalChunks { get; init; }
+
+    /// <summary>The assumed length of a halt; null without a recovery.</summary>
+    public double? OutageSeconds { get; init; }
+
+    /// <summary>The estimates at the scenario's own share.</summary>
+    public ShareRisk? AsWritten { get; init; }
+
+    /// <summary>The estimates from 0.01% to 100% of chunks; empty for direct runs.</summary>
+    public IReadOnlyList<ShareRisk> ByShare { get; init; } = [];
+
+    /// <summary>The sets with more critical chunks in most runs, by paired sign tests at a family-wise 5%.</summary>
+    public IReadOnlyList<string> SaferThan { get; init; } = [];
+
+    internal SetOfRuns Runs { get; private init; } = new(Set, []);
+
+    /// <summary>Whether the arm's value of a metric comes from critical chunks.</summary>
+    internal bool Estimates(string metric) =>
+        Runs.Runs is [var run, ..] && run.Risk.Of(MetricCatalogue.Named(metric)) is not null;
+
+    /// <summary>The estimates at any share; only for an arm without <see cref="DirectBecause"/>.</summary>
+    internal ShareRisk At(double share)
+    {
+        SetOfRuns runs = HaltEstimator.At(Runs, share);
+        return new ShareRisk(share, Mean(WindowMetrics.HaltRisk)!, Mean(WindowMetrics.Downtime));
+
+        IntervalEstimate? Mean(MetricDefinition metric) =>
+            IntervalEstimate.Of(SetFigure.Of(runs, metric).Estimate, metric);
+    }
+
+    /// <summary>This base case and the set's conditions, weighted; null unless all have an estimate.</summary>
+    internal ArmHaltRisk? Weighted(SetOfRuns set)
+    {
+        RiskBasis.Weighted[] seeds = [.. set.Runs.Select(HaltEstimator.WeightedOf).OfType<RiskBasis.Weighted>()];
+        if (seeds.Length < set.Runs.Count) return null;
+        ArmHaltRisk arm = this with
+        {
+            Condition = ByChance,
+            Runs = new SetOfRuns(Set, [.. Runs.Runs.Zip(seeds, (run, seed) => run with { Risk = seed })]),
+            CriticalChunks = seeds.Average(seed => seed.Terms.Sum(term => term.Chance * term.Run.Critical)),
+            MostCriticalChunks = HaltEstimator.Cap([.. seeds.SelectMany(seed => seed.Terms, (_, term) => term.Run)]),
+            SaferThan = [],
+        };
+        return arm with { AsWritten = arm.At(AsWritten!.Share), ByShare = [.. HaltRiskResult.Shares.Select(arm.At)] };
+    }
+
+    internal static ArmHaltRisk Of(SetOfRuns set, JudgedThere there)
+    {
+        int halted = set.Runs.Count(run => run[WindowMetrics.Halted.Name] > 0);
+        ArmHaltRisk arm = new(set.Name, there.Name,
+            new RateResult(halted, set.Runs.Count, IntervalEstimate.OfShare(Proportion.Exact(halted, set.Runs.Count))));
+        if (set.Runs.FirstOrDefault(run => run.Risk is not RiskBasis.Counted) is { } direct)
+            return arm with { DirectBecause = (direct.Risk as RiskBasis.Direct)?.Reason ?? "forks" };
+        RiskBasis.Counted[] runs = [.. set.Runs.Select(run => (RiskBasis.Counted)run.Risk!)];
+        SetOfRuns[] all = there.Judged.Groups;
+        arm = arm with { Runs = new SetOfRuns(set.Name, ScopedRuns.Of(set.Runs, null).Single().Runs) };
+        return arm with
+        {
+            CriticalChunks = runs.Average(run => run.Critical),
+            MostCriticalChunks = HaltEstimator.Cap(runs),
+            OutageSeconds = runs[0].OutageSeconds,
+            AsWritten = arm.At(runs[0].Share),
+            ByShare = [.. HaltRiskResult.Shares.Select(arm.At)],
+            SaferThan = [.. all.Where(IsRiskier).Select(other => other.Name)],
+        };
+
+        bool IsRiskier(SetOfRuns other)
+        {
+            IReadOnlyList<Pair> pairs = set.Pairs(other, Metrics.CriticalChunks.Count.Name);
+            int fewer = pairs.Count(pair => pair.This.Value < pair.Other.Value);
+            return 2 * fewer > pairs.Count
+                && SequentialTest.OfSigns(pairs.Count, fewer) * Judgement.Alpha >= all.Length * (all.Length - 1) / 2.0;
+        }
+    }
+}

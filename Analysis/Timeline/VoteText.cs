@@ -1,0 +1,89 @@
+namespace FlowSim.Analysis.Timeline;
+
+/// <summary>Describes a view's votes, which in flow-go only the next leader collects.</summary>
+public static class VoteText
+{
+    public static IEnumerable<string> Of(ViewFacts facts, SimTime start)
+    {
+        if (facts.Published is null) yield break;
+        if (facts.NextLeader < 0)
+        {
+            yield return $"No node votes: no committed epoch contains view {facts.View.Next}, so there is no leader to "
+                + "collect the votes.";
+            yield break;
+        }
+
+        string next = facts.Directory.Name(facts.NextLeader);
+        string absence = Explanation.Absence(facts, facts.NextLeader, start);
+        IReadOnlyList<(int Node, SimTime At)> voted = facts.InOrder(node => node.Voted);
+        yield return FormattableString.Invariant($"Besides the leader, {voted.Count} of {facts.Committee.Size - 1} ")
+            + "nodes vote" + (voted.Count == 0 ? "." : $": the first at {TimeText.Since(start, voted[0].At)}, "
+                + $"the last at {TimeText.Since(start, voted[^1].At)}.");
+        yield return $"The votes go to {next}{facts.Directory.Lies(facts.NextLeader)}, the leader of view "
+            + $"{facts.View.Next}, which " + (absence.Length > 0 ? $"was {absence} and " : "")
+            + (facts[facts.NextLeader].BuiltQc is { } qc
+                ? FormattableString.Invariant($"builds the QC from {qc.Votes} votes at ")
+                    + $"{TimeText.Since(start, qc.At)}."
+                : FormattableString.Invariant(
+                    $"builds no QC: it receives {facts.InOrder(node => node.Vote.Taken).Count} of them. ")
+                    + Weighed(facts));
+        foreach (string line in Missing(facts)) yield return line;
+        string slow = ProposalText.Slowest(facts, facts.Members, node => node.Vote);
+        if (slow.Length > 0) yield return $"Slowest votes to {next}: from {slow}.";
+        if (facts.Members.Any(node => facts[node].VoteToLeader.Sent is not null)) yield return Broadcast(facts, start);
+    }
+
+    private static string Broadcast(ViewFacts facts, SimTime start)
+    {
+        string said = $"With broadcast-qc (not in flow-go), the votes also go to {facts.Directory.Name(facts.Leader)}";
+        if (facts[facts.Leader].BuiltQc is not { } qc)
+            return FormattableString.Invariant(
+                $"{said}, which builds no QC: it receives {facts.InOrder(node => node.VoteToLeader.Taken).Count}.");
+        IReadOnlyList<(int Node, SimTime At)> took = facts.InOrder(node => node.TookQc);
+        return $"{said}, which builds the QC at {TimeText.Since(start, qc.At)}" + (took.Count == 0 ? "."
+            : FormattableString.Invariant($"; its broadcast brings the QC to {took.Count} nodes, the last at ")
+                + $"{TimeText.Since(start, took[^1].At)}.");
+    }
+
+    /// <summary>The weight of the collected votes, and the QC threshold.</summary>
+    /// <remarks>The proposal is its leader's vote.</remarks>
+    private static string Weighed(ViewFacts facts)
+    {
+        ulong weight = facts[facts.NextLeader].Incorporated is null ? 0 : facts.WeightOf(facts.Leader);
+        foreach ((int voter, _) in facts.InOrder(node => node.Vote.Taken))
+            if (voter != facts.Leader) weight += facts.WeightOf(voter);
+        return FormattableString.Invariant($"Its votes have a weight of {weight}; a QC needs ")
+            + FormattableString.Invariant($"{facts.Committee.WeightToCertify} of {facts.Committee.TotalWeight}.");
+    }
+
+    /// <summary>
+    /// Describes the votes that the next leader lacked when it built the QC or, without a QC, when the view ended.
+    /// </summary>
+    private static IEnumerable<string> Missing(ViewFacts facts)
+    {
+        SimTime? built = facts[facts.NextLeader].BuiltQc?.At;
+        if (built is null && facts.Qc is not null) yield break;
+        SimTime by = built ?? facts.End ?? facts.RunEnd;
+        int[] missing =
+        [
+            .. facts.Members.Where(node => node != facts.Leader
+                && !(facts[node].Vote.Taken is { } taken && taken <= by)),
+        ];
+        foreach (var group in missing.GroupBy(node => Reason(facts, node, by)))
+            yield return (facts.Qc is null ? "No vote from " : "The QC has no vote from ")
+                + $"{facts.Directory.Names([.. group])}: {group.Key}.";
+    }
+
+    private static string Reason(ViewFacts facts, int node, SimTime by)
+    {
+        NodeFacts voter = facts[node];
+        if (voter.Vote.Taken is not null) return "the vote arrived later";
+        if (voter.Vote.IsLost) return "the vote was lost, or its recipient was offline";
+        if (voter.Voted is not null) return "the vote was still in flight";
+        if (voter.DownDuring(facts.Start ?? by, by) is not null) return "the node was offline";
+        if (voter.Incorporated is null) return "the node did not have the block";
+        return voter.GaveUp is { } gaveUp && gaveUp <= voter.Incorporated
+            ? "the node had already timed out"
+            : $"the node did not vote{facts.Directory.Lies(node)}";
+    }
+}

@@ -1,0 +1,88 @@
+using System.CommandLine;
+using FlowSim.Scenarios.Checking;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Running;
+
+namespace FlowSim.Scenarios.Commands;
+
+/// <summary>The <c>check</c> command.</summary>
+internal static class CheckVerb
+{
+    /// <summary>The largest <c>--budget</c>, close to a timer's maximum delay.</summary>
+    private static readonly TimeSpan Longest = TimeSpan.FromHours(1_000);
+
+    public static Command Of(TextWriter output, TextWriter error, int? columns)
+    {
+        Argument<string> file = new("FILE")
+        {
+            Description = "A scenario file. Its baseline file is next to it, with the extension .baseline.",
+        };
+        SelectionOptions which = new();
+        MakingOptions making = new();
+        Option<string?> accept = new("--accept")
+        {
+            Description = "Save the current results as the baseline, with this reason.",
+        };
+        Option<string?> seeds = new("--new-seeds")
+        {
+            Description = "Also simulate each set with this many new seeds, derived from the date. Lists their "
+                + "halts, divergence and missed expectations, and pools them over the nights. A cap of 0 on "
+                + "divergence under 'expect' fails the check if only new seeds miss it.",
+        };
+        Option<string?> budget = new("--budget")
+        {
+            Description = "Time limit, as in 45m. An unfinished check exits with code 75.",
+        };
+        Option<string?> night = new("--night")
+        {
+            Description = "Repeat the check of this date, as in 2026-12-23 (default: today, UTC).",
+        };
+        Command verb = new("check", """
+            Regression test: compare a scenario's results with its accepted baseline file.
+            Create or update the baseline file with --accept. A change exits with code 1 until it is accepted.
+            To check a file for errors use 'plan'; to test FlowSim itself use 'validate', 'conform' or 'audit'.
+            """)
+        {
+            file, which.Scenario, which.Tag, accept, seeds, budget, night, making.Results, making.Workers,
+        };
+        verb.SetAction(parsed =>
+        {
+            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file), which.Of(parsed));
+            CheckOptions check = new(Reason(parsed.GetValue(accept)),
+                (int)CommandLine.Number("--new-seeds", parsed.GetValue(seeds), 0, 999, 0),
+                parsed.GetValue(budget) is { } most ? BudgetOf(most) : null,
+                parsed.GetValue(night) is { } date ? NightOf(date) : DateOnly.FromDateTime(DateTime.UtcNow));
+            return Interruption.Guard(error, cancel =>
+                new CheckCommand(options, check, output, error, columns).Run(cancel));
+        });
+        return verb;
+    }
+
+    private static string? Reason(string? why) => why is null ? null
+        : string.IsNullOrWhiteSpace(why)
+            ? throw new ScenarioException("--accept needs a reason; write for instance --accept \"shorter timeouts\"")
+            : ScenarioException.OneLine(why.Trim());
+
+    private static TimeSpan BudgetOf(string text)
+    {
+        if (text.Length > 0 && text.All(char.IsAsciiDigit))
+            throw new ScenarioException($"--budget: '{text}' has no unit; write for instance {text}m or 1h30m");
+        try
+        {
+            double seconds = GoDuration.Parse(text).TotalSeconds;
+            return seconds > 0 && seconds <= Longest.TotalSeconds
+                ? TimeSpan.FromSeconds(seconds)
+                : throw new FormatException($"'{text}' is out of range; allowed: more than 0, up to 1000h");
+        }
+        catch (FormatException e)
+        {
+            throw new ScenarioException($"--budget: {e.Message}");
+        }
+    }
+
+    private static DateOnly NightOf(string text) =>
+        DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None,
+            out DateOnly night)
+            ? night
+            : throw new ScenarioException($"--night: '{text}' is not a date; write it as in 2026-12-23");
+}

@@ -1,0 +1,51 @@
+using System.CommandLine;
+using FlowSim.Scenarios.Running;
+
+namespace FlowSim.Scenarios.Commands;
+
+/// <summary>The <c>compare</c> command.</summary>
+public static class CompareVerb
+{
+    public static Command Of(TextWriter output, TextWriter error, int? columns)
+    {
+        Argument<string> file = new("FILE") { Description = "A scenario file." };
+        SelectionOptions which = new();
+        MakingOptions making = new();
+        JsonOutput json = new();
+        Option<string?> baseline = new("--baseline")
+        {
+            Description = "The parameter set to compare with (default: the first).",
+        };
+        Option<string?> sets = new("--sets") { Description = "Only these parameter sets: a,b,c." };
+        Option<string?> metrics = new("--metrics") { Description = "Show these metrics: a,b,c." };
+        Option<bool> all = new("--all-metrics") { Description = "Show all metrics, not only the headline metrics." };
+        Option<string?> until = new("--until-decided")
+        {
+            Description = "Add seeds, up to this many, until the primary metrics ('decides') have a verdict or, near "
+                + "the margin, a significant direction.",
+        };
+        Command verb = new("compare", """
+            Compare parameter sets in detail: choose the baseline set, metrics and seeds.
+            Simulates the missing runs, like 'run', and gives each set a verdict per metric: better, worse,
+            equivalent or inconclusive. For a scenario with a map, prints the map.
+            """)
+        {
+            file, which.Scenario, which.Tag, baseline, sets, metrics, all, which.Seeds, until, making.Results,
+            making.Workers, making.Fresh, making.Unwatched, making.Engine, making.Figures, json.Option,
+        };
+        verb.SetAction(parsed =>
+        {
+            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file), which.Of(parsed));
+            ComparisonOptions compare = new(CommandLine.Words("--sets", parsed.GetValue(sets)),
+                parsed.GetValue(baseline), CommandLine.Words("--metrics", parsed.GetValue(metrics)),
+                parsed.GetValue(all),
+                parsed.GetValue(until) is { } most
+                    ? (int)CommandLine.Number("--until-decided", most, 1, 100_000, 0)
+                    : null);
+            using Interruption interruption = new();
+            return json.Run(parsed, options, output,
+                (asked, text) => new CompareCommand(asked, compare, text, error, columns).Run(interruption.Token));
+        });
+        return verb;
+    }
+}

@@ -1,0 +1,94 @@
+using System.CommandLine;
+using System.CommandLine.Completions;
+using System.Text.RegularExpressions;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Commands;
+
+/// <summary>The <c>completion</c> command: prints shell completion scripts.</summary>
+/// <remarks>The scripts query <c>flowsim</c> itself, so they know the installed version's flags.</remarks>
+internal static partial class CompletionVerb
+{
+    private const string Ask = "ask";
+
+    private static readonly Dictionary<string, string> Scripts = new()
+    {
+        ["bash"] = """
+            # Add this line to your .bashrc:  eval "$(flowsim completion bash)"
+            _flowsim() {
+              local IFS=$'\n' word=${COMP_WORDS[COMP_CWORD]}
+              COMPREPLY=($(compgen -W "$(flowsim completion ask "$COMP_POINT" "$COMP_LINE" 2>/dev/null)" -- "$word"))
+              [ ${#COMPREPLY[@]} -gt 0 ] || COMPREPLY=($(compgen -f -- "$word"))
+            }
+            complete -o filenames -F _flowsim flowsim
+
+            """,
+        ["zsh"] = """
+            # Add this line to your .zshrc, after compinit:  eval "$(flowsim completion zsh)"
+            _flowsim() {
+              local -a words=("${(@f)$(flowsim completion ask "$CURSOR" "$BUFFER" 2>/dev/null)}")
+              [[ -n $words ]] && compadd -a words || _files
+            }
+            compdef _flowsim flowsim
+
+            """,
+        ["pwsh"] = """
+            # Add this line to your $PROFILE:  flowsim completion pwsh | Out-String | Invoke-Expression
+            Register-ArgumentCompleter -Native -CommandName flowsim -ScriptBlock {
+              param($word, $line, $point)
+              flowsim completion ask $point "$line" 2>$null | Where-Object { $_ -like "$word*" } |
+                ForEach-Object { [System.Management.Automation.CompletionResult]::new($_) }
+            }
+
+            """,
+    };
+
+    public static Command Of(RootCommand root, TextWriter output)
+    {
+        Argument<string> shell = new("SHELL") { Description = $"One of {string.Join(", ", Scripts.Keys)}." };
+        shell.CompletionSources.Add([.. Scripts.Keys]);
+        Argument<string[]> asked = new("LINE") { Arity = new ArgumentArity(0, 2), Hidden = true };
+        Command verb = new("completion", """
+            Print a shell completion script.
+            Its first line says how to install it.
+            """)
+        {
+            shell, asked,
+        };
+        verb.SetAction(parsed =>
+        {
+            string wanted = parsed.GetRequiredValue(shell);
+            if (wanted is Ask && parsed.GetValue(asked) is [var point, var line])
+            {
+                int position = (int)CommandLine.Number("completion ask", point, 0, line.Length, 0);
+                // Skip the program name, which may be any path.
+                int name = line.IndexOf(' ') + 1;
+                foreach (string word in WordsFor(root, line[name..], position - name)) output.Write(word + "\n");
+                return ExitCode.Ok;
+            }
+
+            output.Write(Scripts.TryGetValue(wanted, out string? script)
+                ? script.ReplaceLineEndings("\n")
+                : throw new ScenarioException(
+                    $"completion: '{wanted}' is not a supported shell; {Nearest.Allowed(wanted, [.. Scripts.Keys])}"));
+            return ExitCode.Ok;
+        });
+        return verb;
+    }
+
+    /// <summary>Completes scenario names from the file on the command line.</summary>
+    public static IEnumerable<CompletionItem> ScenariosIn(ParseResult typed)
+    {
+        string? file = typed.Tokens.Select(token => token.Value).FirstOrDefault(File.Exists);
+        return file is null ? [] : Names().Matches(File.ReadAllText(file))
+            .Select(name => new CompletionItem(name.Groups[1].Value));
+    }
+
+    private static IEnumerable<string> WordsFor(RootCommand root, string line, int position) =>
+        position < 0 ? [] : root.Parse(line).GetCompletions(position).Select(one => one.Label)
+            .Distinct();
+
+    /// <summary>Matches scenario names. Set and condition names are indented further, so they do not match.</summary>
+    [GeneratedRegex(@"^(?:  )?- name: *([\p{Ll}\p{Lo}\p{Nd}.-]+)", RegexOptions.Multiline)]
+    private static partial Regex Names();
+}

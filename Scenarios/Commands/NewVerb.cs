@@ -1,0 +1,95 @@
+using System.CommandLine;
+using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Records;
+
+namespace FlowSim.Scenarios.Commands;
+
+/// <summary>The <c>new</c> command: writes a commented scenario template for a kind of question.</summary>
+/// <remarks>The templates are in the folder Templates; each one's first line states its question.</remarks>
+public static class NewVerb
+{
+    /// <summary>The kinds of question that have a template, <c>divergence</c> first.</summary>
+    public static readonly IReadOnlyList<string> Kinds =
+        [.. InputFile.BuiltInNames("Templates", ".yaml").OrderBy(kind => kind is not "divergence")];
+
+    private static readonly string[] Templates = [.. Kinds, .. ProgramTemplate.Kinds];
+
+    public static Command Of(TextWriter output)
+    {
+        Argument<string?> kind = new("KIND")
+        {
+            Description = $"One of {string.Join(", ", Templates)}.",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        kind.CompletionSources.Add(Templates);
+        Argument<string?> file = new("FILE")
+        {
+            Description = "The file to write (default: KIND.yaml).",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        Command verb = new("new", $"""
+            Create a scenario file from a template.
+            Each template is commented and answers one kind of question:
+            {string.Join('\n', Templates.Select(one => $"  {one,-15}{QuestionOf(one)}"))}
+            """)
+        {
+            kind, file,
+        };
+        verb.SetAction(parsed =>
+        {
+            string wanted = parsed.GetValue(kind)
+                ?? throw new ScenarioException($"new: name a template: {string.Join(", ", Templates)}");
+            Write(wanted, parsed.GetValue(file) ?? $"{wanted}.yaml", output);
+            return ExitCode.Ok;
+        });
+        return verb;
+    }
+
+    private static void Write(string kind, string path, TextWriter output)
+    {
+        if (!Templates.Contains(kind))
+            throw new ScenarioException($"new: there is no template '{kind}'; {Nearest.Allowed(kind, Templates)}");
+        if (HasProgram(kind))
+        {
+            (string Path, byte[] Bytes)[] files = ProgramTemplate.Files(kind, path);
+            if (files.FirstOrDefault(one => Path.Exists(one.Path)).Path is { } taken) throw Taken(kind, taken);
+            foreach ((string name, byte[] bytes) in files) Create(kind, name, bytes);
+            output.Write(ProgramTemplate.Next(files[0].Path, files[1].Path));
+            return;
+        }
+
+        Create(kind, path, TemplateOf(kind).Bytes);
+        string file = Quote.Argument(path);
+        // The printed commands have no trailing # comment: cmd and interactive zsh would treat it as arguments.
+        output.Write($"Wrote {path}. Next:\n  check the file and list its runs:  flowsim plan {file}\n");
+        output.Write(kind is "nightly"
+            ? $"  save the results as the baseline:  flowsim check {file} --accept \"first baseline\"\n"
+                + $"  later, compare with the baseline:  flowsim check {file}\n"
+            : $"  simulate and print the answer:     flowsim run {file}\n");
+        if (kind is "cruise") output.Write($"  try values, and copy their flags:  flowsim watch {file}\n");
+    }
+
+    private static void Create(string kind, string path, byte[] bytes)
+    {
+        try
+        {
+            if (!NewFile.TryCreate(path, bytes)) throw Taken(kind, path);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw new ScenarioException($"{path}: cannot be written ({InputFile.Reason(e, path, path)}); name another "
+                + $"file, as in 'flowsim new {kind} mine.yaml'");
+        }
+    }
+
+    private static ScenarioException Taken(string kind, string path) =>
+        new($"{path}: already exists; name another file, as in 'flowsim new {kind} mine.yaml'");
+
+    private static bool HasProgram(string kind) => ProgramTemplate.Kinds.Contains(kind);
+
+    private static InputFile TemplateOf(string kind) =>
+        HasProgram(kind) ? ProgramTemplate.Scenario(kind) : InputFile.BuiltIn("Templates", $"{kind}.yaml");
+
+    private static string QuestionOf(string kind) => TemplateOf(kind).Text.Split('\n')[0].TrimStart('#', ' ');
+}

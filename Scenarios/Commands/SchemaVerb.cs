@@ -1,0 +1,62 @@
+using System.CommandLine;
+using System.Text;
+using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Records;
+
+namespace FlowSim.Scenarios.Commands;
+
+/// <summary>The <c>schema</c> command: prints the JSON Schema of scenario files, or installs it for editors.</summary>
+internal static class SchemaVerb
+{
+    private const string Name = "flowsim.schema.json";
+
+    /// <summary>The YAML language server's modeline, supported by Visual Studio Code, JetBrains, Vim and Emacs.
+    /// </summary>
+    private const string Mark = "# yaml-language-server: $schema=";
+
+    private static readonly byte[] ByteOrderMark = [0xef, 0xbb, 0xbf];
+
+    public static Command Of(TextWriter output)
+    {
+        Option<string?> file = new("--for")
+        {
+            Description = $"Write {Name} next to this scenario file, and refer to it in the file's first line, "
+                + "where editors look for it.",
+        };
+        Command verb = new("schema", """
+            Print the JSON Schema of scenario files: all keys, metrics and profiles.
+            Editors use it for completion and to show each key's description; --for sets that up.
+            """)
+        {
+            file,
+        };
+        verb.SetAction(parsed =>
+        {
+            if (parsed.GetValue(file) is { } scenario) PutBeside(scenario, output);
+            else ProseWriter.Verbatim(output).Write(JsonSchema.Text());
+            return ExitCode.Ok;
+        });
+        return verb;
+    }
+
+    private static void PutBeside(string scenario, TextWriter output)
+    {
+        if (!File.Exists(scenario)) throw new ScenarioException($"--for: there is no file '{scenario}'");
+        byte[] bytes = File.ReadAllBytes(scenario);
+        if (Array.IndexOf(bytes, (byte)0) >= 0)
+            throw new ScenarioException($"--for: {scenario} is not UTF-8; save it as UTF-8 first");
+        string schema = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(scenario))!, Name);
+        NewFile.Replace(schema, stream => stream.Write(Encoding.UTF8.GetBytes(JsonSchema.Text())));
+        string text = Encoding.UTF8.GetString(bytes);
+        if (!text.Contains(Mark))
+        {
+            string end = text.Contains("\r\n") ? "\r\n" : "\n";
+            int begin = bytes.AsSpan().StartsWith(ByteOrderMark) ? ByteOrderMark.Length : 0;
+            NewFile.Replace(scenario, stream => stream.Write(
+                [.. bytes[..begin], .. Encoding.UTF8.GetBytes($"{Mark}{Name}{end}"), .. bytes[begin..]]));
+        }
+
+        output.Write($"Wrote {schema}; the first line of {scenario} refers to it.\n");
+    }
+}

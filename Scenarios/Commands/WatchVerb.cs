@@ -1,0 +1,36 @@
+using System.CommandLine;
+using FlowSim.Scenarios.Running;
+using FlowSim.Scenarios.Watching;
+
+namespace FlowSim.Scenarios.Commands;
+
+/// <summary>The <c>watch</c> command.</summary>
+public static class WatchVerb
+{
+    public static Command Of(TextWriter output, TextWriter error)
+    {
+        Argument<string> file = new("FILE") { Description = "A scenario file." };
+        SelectionOptions which = new();
+        MakingOptions making = new();
+        Option<string?> port = new("--port") { Description = "The local port to serve on (default: any free port)." };
+        Command verb = new("watch", """
+            Serve the HTML report locally, with sliders for parameters.
+            Results update seed by seed when you move a control or save the file. You can pin a candidate, copy its
+            flags, confirm it on fresh seeds, or download a scenario that reproduces the screen. Each input that
+            the file contains has a control. FILE is never changed. Ctrl-C stops the server.
+            """)
+        {
+            file, which.Scenario, which.Tag, which.Seeds, port, making.Results, making.Workers,
+        };
+        verb.SetAction(parsed =>
+        {
+            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file), which.Of(parsed));
+            int? chosen = parsed.GetValue(port) is { } text
+                ? (int)CommandLine.Number("--port", text, 1, 65_535, 0)
+                : null;
+            using Interruption interruption = new();
+            return new WatchCommand(options, chosen, output, error).Run(interruption.Token);
+        });
+        return verb;
+    }
+}

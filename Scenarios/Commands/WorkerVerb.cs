@@ -1,0 +1,58 @@
+using System.CommandLine;
+using System.Runtime.InteropServices;
+using FlowSim.Scenarios.Evidence.Benching;
+using FlowSim.Scenarios.Evidence.Validation;
+using FlowSim.Scenarios.Running;
+using FlowSim.Scenarios.Workers;
+
+namespace FlowSim.Scenarios.Commands;
+
+/// <summary>The hidden worker command: reads a work order, then processes work items until the input ends.</summary>
+/// <remarks>Ignores SIGINT and SIGTERM sent to the process group; the parent handles them.</remarks>
+public static class WorkerVerb
+{
+    public static Command Of(TextWriter output)
+    {
+        Command verb = new(Worker.Verb, "Internal: a worker process of another flowsim command.");
+        verb.Hidden = true;
+        verb.SetAction(_ => Listen(output));
+        return verb;
+    }
+
+    private static int Listen(TextWriter output)
+    {
+        using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, signal => signal.Cancel = true);
+        using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, signal => signal.Cancel = true);
+        using StreamReader input = new(Console.OpenStandardInput());
+        using Inbox inbox = new(input);
+        try
+        {
+            var order = WorkOrder.OfLine(inbox.Next());
+            IWork? work = order.Build == Build.ProgramHash
+                ? WorkOf(order)
+                : null;
+            while (true)
+            {
+                string piece = inbox.Next();
+                Reply reply = work is null
+                    ? new Reply(null, Failure.OtherBuild)
+                    : Reply.Of(work, piece, inbox.Closed);
+                output.Write(reply.ToLine(Environment.CpuUsage.TotalTime) + "\n");
+                output.Flush();
+            }
+        }
+        catch (OperationCanceledException)
+        {
+            return ExitCode.Ok;
+        }
+    }
+
+    private static IWork WorkOf(WorkOrder order) => order.Kind switch
+    {
+        RunWork.Kind => RunWork.Of(order),
+        Workbench.Kind => Workbench.Of(order),
+        BenchWork.Kind => new BenchWork(),
+        AnswerWork.Kind => new AnswerWork(order),
+        _ => throw new ScenarioException($"{Worker.Verb}: there is no work '{order.Kind}'; this verb is FlowSim's own"),
+    };
+}

@@ -1,0 +1,149 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Evidence.Validation;
+
+/// <summary>Compares the execution pause of a height-coordinated upgrade with the recorded pauses.</summary>
+internal sealed class CoordinatedPause : IPublishedFigures
+{
+    private const string Booked = "agendas of onflow/flow, mean of ";
+    public const double SecondsPerMinute = 60;
+
+    /// <summary>
+    /// The equivalence margin for upgrades with a ledger service, in minutes. It is half of mainnet's recorded pause,
+    /// which is rounded to seconds and always the same.
+    /// </summary>
+    private const double ServiceMargin = 0.065;
+
+    /// <summary>The closed form's equivalence margin, in minutes: 10 % of the median operator delay.</summary>
+    private const double ReturnMargin = 0.5;
+
+    public string Id => "hcu-pause";
+
+    public string Title => "Execution pause during a height-coordinated upgrade";
+
+    public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
+
+    public string Setup =>
+        "Profile mainnet-2025 with gossip, its 7 execution nodes and just enough other nodes to produce a block "
+        + "every 0.8 s; 20 seeds, or 60 with the ledger service (`Validation/hcu-pause.yaml` in FlowSim's source "
+        + "code). Every execution node stops at the height on the old image and restarts on the new one, either *at "
+        + "once* or *by hand*, after FlowSim's default operator delay (an assumption: lognormal, median 5 min, sigma "
+        + "0.6). Loading the state takes 10 min, connecting to a ledger service 8 s. The margins are the standard "
+        + "deviation of the recorded pauses, half of the recorded 0.13 min, and 10 % of the median operator delay "
+        + "for the closed form; they were fixed after one seed of three variants had been seen.";
+
+    public Func<FamilyResult> Prepare(Workbench bench)
+    {
+        Func<double[]> loadByHand = Minutes(bench, "in-process-by-hand");
+        Func<double[]> loadAtOnce = Minutes(bench, "in-process-at-once");
+        Func<double[]> reachByHand = Minutes(bench, "service-by-hand");
+        Func<double[]> reachAtOnce = Minutes(bench, "service-at-once");
+        return () => Compare(
+            new Swap("in-process-by-hand", BookedPauses.InProcess, loadByHand(), 10, true),
+            new Swap("in-process-at-once", BookedPauses.InProcess, loadAtOnce(), 10, false),
+            new Swap("service-by-hand", BookedPauses.Service, reachByHand(), Reach, true),
+            new Swap("service-at-once", BookedPauses.Service, reachAtOnce(), Reach, false));
+    }
+
+    /// <summary>Schedules a scenario of hcu-pause.yaml; returns its pauses by seed.</summary>
+    public static Func<double[]> Minutes(Workbench bench, string scenario)
+    {
+        IEnumerable<PlannedRun> planned = Plan
+            .Of(ScenarioFile.Of("hcu-pause", OwnFile.Read("hcu-pause.yaml").Text))
+            .Where(run => run.Scenario.Name == scenario);
+        Func<double[]> seconds = bench.Each([.. planned.Select(run => run.Spec)],
+            measured => RunFigures.Of(measured)[ExecutionPauses.Pause]);
+        return () => [.. seconds().Select(pause => pause / SecondsPerMinute)];
+    }
+
+    private static FamilyResult Compare(Swap loadByHand, Swap loadAtOnce, Swap reachByHand, Swap reachAtOnce)
+    {
+        Finding[] findings =
+        [
+            Of(loadByHand).AsUnlike(WhyLoadByHand),
+            Of(loadAtOnce).NotIndependent(WhyLoadAtOnce),
+            Of(reachByHand).AsUnlike(WhyReachByHand),
+            Of(reachAtOnce).AsFit(WhyReachAtOnce),
+            Finding.Of(new Target("pause-by-hand-more", "manual minus automatic restart, with the service, paired, min",
+                "closed form HCU-RETURN-7", Second(7), ReturnMargin), Less(reachByHand, reachAtOnce)) with
+            {
+                Against = HeldAgainst.Mathematics,
+            },
+        ];
+        return new FamilyResult(findings, Notes([loadByHand, loadAtOnce, reachByHand, reachAtOnce]));
+    }
+
+    /// <summary>Minutes that a restarted node takes to connect to its ledger service.</summary>
+    private const double Reach = 8 / SecondsPerMinute;
+
+    private const string WhyLoadByHand =
+        "the default operator delay does not describe these upgrades: mainnet's execution node operators join a call "
+        + "for them (working group, 2025-02-27). The 10 min of loading date from 2026, and 19 of the 22 recorded "
+        + "pauses are shorter than that";
+
+    private const string WhyLoadAtOnce =
+        "the 10 min of loading are the maintainers' own summary of these pauses (flow-go issue 8308)";
+
+    private const string WhyReachByHand =
+        "a pause of 8 s rules out the default operator delay: the swap was automatic, or the new process was on "
+        + "standby";
+
+    private const string WhyReachAtOnce =
+        "the 8 s to connect are the recorded pause itself. The model adds 2 s, because a node exits only once the "
+        + "boundary is finalized";
+
+    private static Finding Of(Swap way) => Of(way.Name, way.Booked, way.Minutes);
+
+    /// <summary>Compares simulated pauses, in minutes, with the recorded ones of one period.</summary>
+    public static Finding Of(string name, BookedPauses recorded, double[] minutes) => Finding.Of(
+        new Target($"pause-{name}", $"execution pause, {name.Replace('-', ' ')}, min",
+            string.Create(CultureInfo.InvariantCulture, $"{Booked}{recorded.Minutes.Count}"), recorded.Mean,
+            ReferenceEquals(recorded, BookedPauses.Service) ? ServiceMargin : recorded.StandardDeviation),
+        minutes).About(new MeasuredQuantity("mainnet", "execution pause of an HCU"), name.Replace('-', ' '));
+
+    private static double[] Less(Swap a, Swap b) => [.. a.Minutes.Zip(b.Minutes, (more, less) => more - less)];
+
+    /// <summary>
+    /// The expected second-shortest time, in minutes, that an execution node's operator takes to react.
+    /// </summary>
+    private static double Second(int nodes) =>
+        ClosedForms.Value(string.Create(CultureInfo.InvariantCulture, $"HCU-RETURN-{nodes}")) / SecondsPerMinute;
+
+    private static List<string> Notes(Swap[] ways)
+    {
+        List<string> notes =
+        [
+            "All values are in minutes. Recorded pauses are given as mean; median (range, n). The closed form is the "
+            + "mean of the second smallest operator delay (by hand) plus the restart itself. The model adds the wait "
+            + "for the boundary to be finalized and the execution of the first block.", "",
+            "| variant | recorded | simulated mean | median (range) | residual | closed form, 7 nodes | 5 nodes |",
+            "|---|---|---|---|---|---|---|",
+        ];
+        foreach (Swap way in ways) notes.Add(way.ToText());
+        return notes;
+    }
+
+    /// <summary>An upgrade procedure.</summary>
+    /// <param name="Name">The scenario.</param>
+    /// <param name="Booked">The recorded pauses.</param>
+    /// <param name="Minutes">The simulated pauses, by seed.</param>
+    /// <param name="Restart">What the restart itself takes, minutes.</param>
+    /// <param name="IsByHand">Whether an operator delay precedes the restart.</param>
+    private sealed record Swap(string Name, BookedPauses Booked, double[] Minutes, double Restart, bool IsByHand)
+    {
+        public string ToText()
+        {
+            double[] ascending = [.. Minutes.Order()];
+            Estimate mean = Estimate.OfMean(Minutes, "")!;
+            Estimate residual = Estimate.OfMean([.. Minutes.Select(minutes => minutes - Booked.Mean)], "")!;
+            return string.Create(CultureInfo.InvariantCulture,
+                $"| {Name} | {Booked.ToText()} | {mean.ToText(2)} | {BookedPauses.Median(ascending):F2} "
+                + $"({ascending[0]:F2} to {ascending[^1]:F2}) | {residual.ToSignedText(2)} | {Expected(7):F2} "
+                + $"| {Expected(5):F2} |");
+        }
+
+        private double Expected(int nodes) => Restart + (IsByHand ? Second(nodes) : 0);
+    }
+}

@@ -1,0 +1,104 @@
+using FlowSim.Faults;
+using FlowSim.Specs;
+
+namespace FlowSim.Scenarios.Evidence.Validation;
+
+/// <summary>Cruise control after a 100 s stall with some leaders offline (figure 000).</summary>
+internal sealed class CruisePartition : IPublishedFigures
+{
+    private const string Source = "cruise-control figure 000";
+    private const int Nodes = 94;
+    private const int Seeds = 10;
+    private const ulong PublishedStart = 38;
+    private const double PublishedCrossing = 535;
+
+    /// <summary>
+    /// The mean view time during recovery in the published plot, where the network makes up a 100 s delay by the time
+    /// that the controller's error crosses zero.
+    /// </summary>
+    private const double Recovering = CruiseWorld.Tau - 100 / (PublishedCrossing - PublishedStart);
+
+    private static readonly double LostShare =
+        (Recovering - CruiseWorld.ShortestView) / (CruiseWorld.Timeout - CruiseWorld.ShortestView);
+
+    /// <summary>
+    /// The number of offline nodes that the plot's share of failed views implies. It is rounded down, as backoff makes
+    /// failed views longer than the formula assumes.
+    /// </summary>
+    private static readonly int Offline = (int)(Nodes * (1 - Math.Sqrt(1 - LostShare)));
+
+    public string Id => "cruise-partition";
+
+    public string Title => "Cruise controller response to a 100 s stall";
+
+    public HeldAgainst HeldAgainst => HeldAgainst.Authors;
+
+    public string Setup => string.Create(CultureInfo.InvariantCulture,
+        $"94 replicas without latency. {CruiseWorld.Text} All pause for 100 s. The share of offline nodes is not ")
+        + string.Create(CultureInfo.InvariantCulture,
+            $"stated; the published recovery rate ({100 / (PublishedCrossing - PublishedStart):F3} s per view) ")
+        + string.Create(CultureInfo.InvariantCulture,
+            $"implies {100 * LostShare:F1} % failed views, or {Offline} of 94 nodes. 10 seeds.");
+
+    public Func<FamilyResult> Prepare(Workbench bench)
+    {
+        Func<Rebound[]> published = Runs(bench, 0.06);
+        Func<Rebound[]> shipped = Runs(bench, 0.6);
+        return () => new FamilyResult([.. Compare(published(), 0.06), .. Compare(shipped(), 0.6)], []);
+    }
+
+    private static Func<Rebound[]> Runs(Workbench bench, double ki)
+    {
+        RunSpec[] specs = [.. Enumerable.Range(1, Seeds).Select(seed => Spec((ulong)seed, ki))];
+        return bench.Each(specs, spec =>
+        {
+            var curve = new ErrorCurve(Nodes - 1);
+            bench.Run(spec, curve);
+            return Rebound.Of(curve);
+        });
+    }
+
+    private static IEnumerable<Finding> Compare(Rebound[] seen, double ki)
+    {
+        string set = ki.ToString("0.##", CultureInfo.InvariantCulture);
+        string why = (ki < 0.1 ? "" : "the plot used KI 0.06, while flow-go's default is 0.6; ")
+            + "the published plot shows one run, and failed views make runs differ by many seconds";
+        yield return Finding.Of(new Target($"000-peak-KI{set}", $"largest error, KI {set}, s", Source, 100, 5, 1),
+            [.. seen.Select(run => run.Peak)],
+            "the published plot starts with zero error; here nodes are offline from the start, so there is an error "
+            + "before the stall, and both the stalled view and the next one fail");
+        Finding crossing = Finding.Of(
+            new Target($"000-crossing-KI{set}", $"view in which the error crosses zero, KI {set}", Source,
+                PublishedCrossing, 50, 0), [.. seen.Select(run => run.Crossing)]);
+        yield return crossing.AsFit("the number of offline nodes is fitted on the published crossing");
+        yield return Finding.Of(
+            new Target($"000-undershoot-KI{set}", $"smallest error after it, KI {set}, s", Source, -9, 3, 1),
+            [.. seen.Select(run => run.Undershoot)], why);
+    }
+
+    private static RunSpec Spec(ulong seed, double ki)
+    {
+        RunSpec world = CruiseWorld.Of(Nodes, seed, 900, ki);
+        SimTime start = SimTime.FromSeconds((long)(CruiseWorld.Tau * (CruiseWorld.Origin + PublishedStart)));
+        return world with
+        {
+            NodeFaults =
+            [
+                IdealWorld.Off(Nodes, Offline),
+                new NodeFault.Pause(new Window(start, start + SimDuration.FromSeconds(100)),
+                    new NodeSet(Nodes, Enumerable.Range(0, Nodes))),
+            ],
+        };
+    }
+
+    internal sealed record Rebound(double Peak, double Crossing, double Undershoot)
+    {
+        public static Rebound Of(ErrorCurve curve)
+        {
+            ulong start = curve.First(CruiseWorld.Origin, error => error > 50);
+            ulong crossing = curve.First(start, error => error < 0);
+            return new Rebound(curve.Max(start, crossing), crossing - start + PublishedStart,
+                curve.Min(crossing, crossing + 100));
+        }
+    }
+}

@@ -1,0 +1,122 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+using FlowSim.Faults;
+using FlowSim.Liars;
+using FlowSim.Specs;
+
+namespace FlowSim.Scenarios.Evidence.Validation;
+
+/// <summary>The runs for one share of faulty nodes and one fault type.</summary>
+/// <param name="Percent">The share, rounded to whole nodes.</param>
+/// <param name="How">The fault: <c>off</c>, <c>late</c>, or <c>half and half</c>.</param>
+/// <param name="Cells">One per run.</param>
+public sealed record DeadlineRow(int Percent, string How, IReadOnlyList<DeadlineRow.Cell> Cells)
+{
+    private const int Nodes = 94;
+
+    /// <summary>
+    /// Allowed epoch-end error, s. A faulty leader near the end costs two timeouts (2.09 s) that cannot be made up.
+    /// </summary>
+    private const double Tolerance = 2.5;
+
+    /// <summary>The number of runs whose epoch ended on time. An epoch that never ended counts as late.</summary>
+    public int OnTime => Cells.Count(cell => Math.Abs(cell.Error) <= Tolerance);
+
+    public int Runs => Cells.Count;
+
+    /// <summary>The number of faulty nodes, rounded to the nearest.</summary>
+    private static int Bad(int percent) => (Nodes * percent + 50) / 100;
+
+    /// <summary>Schedules the runs.</summary>
+    public static Func<DeadlineRow> Of(Workbench bench, int percent, string how) => Of(bench, percent, how, false);
+
+    internal static Func<DeadlineRow> Of(Workbench bench, int percent, string how, bool hasGossip)
+    {
+        int bad = Bad(percent);
+        int late = how switch { "off" => 0, "late" => bad, _ => bad / 2 };
+        Func<Cell[]> cells = bench.Each(Specs(bad, late, hasGossip), Cell.Of);
+        return () => new DeadlineRow(percent, how, cells());
+    }
+
+    public string ToText()
+    {
+        Estimate share = Proportion.Of(OnTime, Runs);
+        int endless = Cells.Count(cell => !double.IsFinite(cell.Error));
+        return string.Create(CultureInfo.InvariantCulture,
+            $"| {Percent} % ({Bad(Percent)}) | {How} | {OnTime} of {Runs} ({share.Low:P0} to {share.High:P0}) ")
+            + string.Create(CultureInfo.InvariantCulture, $"| {MedianError()} | {endless} ")
+            + $"| {Mean(cell => cell.ViewTime, 4)} | {Mean(cell => cell.Timeouts, 0)} |";
+    }
+
+    /// <summary>
+    /// Describes from which share of faulty nodes the epoch's deadline is missed. The rows must be in ascending order.
+    /// </summary>
+    public static string Answer(string how, IReadOnlyList<DeadlineRow> series)
+    {
+        DeadlineRow holds = series.TakeWhile(row => row.OnTime == row.Runs).LastOrDefault(series[0]);
+        string all = holds.OnTime == holds.Runs
+            ? $"{how}, every epoch is on time up to {Text(holds)}"
+            : $"{how}, no share has every epoch on time";
+        if (holds == series[^1] && holds.OnTime == holds.Runs) return $"{all}, the largest share tried";
+        return series.FirstOrDefault(row => 2 * row.OnTime < row.Runs) is { } broken
+            ? $"{all} and most are late at {Text(broken)}"
+            : $"{all} and most still are at {Text(series[^1])}";
+    }
+
+    private static string Text(DeadlineRow row) => string.Create(CultureInfo.InvariantCulture, $"{row.Percent} %");
+
+    /// <summary>The median epoch-end error with its CI. Epochs that never ended rank last.</summary>
+    private string MedianError()
+    {
+        Estimate median = Median.Of([.. Cells.Select(cell => cell.Error)], "s")!;
+        return $"{Seconds(median.Value)} ({Seconds(median.Low)} to {Seconds(median.High)})";
+    }
+
+    private static string Seconds(double value) =>
+        double.IsFinite(value) ? value.ToString("F2", CultureInfo.InvariantCulture) : "never";
+
+    private string Mean(Func<Cell, double> figure, int decimals) =>
+        Estimate.OfMean([.. Cells.Select(figure)], "")!.ToText(decimals);
+
+    private static RunSpec[] Specs(int bad, int late, bool hasGossip) => [.. WrittenRuns.Of($$"""
+        profile: mainnet-2024
+        nodes: { consensus: {{Count(Nodes)}}, collection: 0, execution: 0, verification: 0, access: 0 }
+        {{(hasGossip ? WrittenRuns.Gossip : "")}}
+        epoch: { views: 1000, target-view-time: 800ms }
+        seeds: 1..20
+        duration: { epochs: 1 }
+        {{(bad > 0 ? $"faults: [ {{ crash: {{ role: consensus, count: {Count(bad)} }}, during: 0s.. }} ]" : "")}}
+        """).Select(spec => late > 0 ? Parted(spec, late) : spec)];
+
+    /// <summary>
+    /// Turns some of the offline nodes into late leaders. They are picked at even intervals, because adjacent nodes in
+    /// the list share a region.
+    /// </summary>
+    private static RunSpec Parted(RunSpec spec, int late)
+    {
+        var crash = (NodeFault.Crash)spec.NodeFaults[0];
+        int[] drawn = crash.Nodes.Members.ToArray();
+        bool IsLate(int i) => (i + 1) * late / drawn.Length > i * late / drawn.Length;
+        NodeSet Those(bool isLate) => new(spec.Nodes.Count, drawn.Where((_, i) => IsLate(i) == isLate));
+        return spec with
+        {
+            NodeFaults = late == drawn.Length ? [] : [crash with { Nodes = Those(false) }],
+            Liars = [new Liar.LateLeader(Those(true), SimDuration.FromMilliseconds(100))],
+        };
+    }
+
+    private static string Count(int number) => number.ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>One run.</summary>
+    /// <param name="Error">Seconds late, censored if the epoch is overdue; infinite if not measured.</param>
+    /// <param name="ViewTime">Mean view time, seconds.</param>
+    /// <param name="Timeouts">Views left by TC, per 1000.</param>
+    public sealed record Cell(double Error, double ViewTime, double Timeouts)
+    {
+        public static Cell Of(Measurement measured) => new(
+            measured[EpochEnds.Error.Name] ?? double.PositiveInfinity,
+            measured[ViewTimes.Mean.Name]!.Value,
+            measured[ViewTimes.LeftByTc.Name]!.Value);
+    }
+}

@@ -1,0 +1,106 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+
+namespace FlowSim.Scenarios.Evidence.Validation;
+
+/// <summary>Compares the rate of failed views (views without a block) with mainnet's epochs.</summary>
+internal sealed class EpochLosses : IPublishedFigures
+{
+    private const string Source = "mainnet's epochs, May 2023 to June 2025, n=99";
+
+    public string Id => "epochs";
+
+    public string Title => "Failed views in mainnet's epochs";
+
+    public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
+
+    public string Setup =>
+        "Profile mainnet-2024 with gossip, consensus nodes only: 20 seeds of 3,000 views with `outages: ordinary`, "
+        + "otherwise 10 of 1,000. An epoch's failed views follow from the heights at which rewards were paid "
+        + "(`Scenarios/Data/epochs-mainnet.csv` in FlowSim's source code); epochs with a spork or in epoch fallback "
+        + "mode are excluded. In March 2025 one operator's consensus nodes were misconfigured, and mainnet produced "
+        + "1 block per second instead of 1.25. The prediction is that the cruise controller makes up for those "
+        + "failed views. The view time from 11 March to 22 April 2025 is derived from two blocks' heights and "
+        + "timestamps and the failed views between them; without a controller it would have been 0.803 s, hence the "
+        + "margin.";
+
+    public Func<FamilyResult> Prepare(Workbench bench)
+    {
+        Func<RunFigures[]> none = Runs(bench, "", 1000, 10);
+        Func<RunFigures[]> ordinary = Runs(bench, "outages: ordinary", 3000, 20);
+        Func<RunFigures[]> wrong = Runs(bench,
+            "faults: [ { crash: { role: consensus, count: 10 }, during: 0s.. } ]", 1000, 10);
+        return () => Compare(none(), ordinary(), wrong());
+    }
+
+    private static FamilyResult Compare(RunFigures[] none, RunFigures[] ordinary, RunFigures[] wrong)
+    {
+        const string March = "mainnet, March 2025";
+        MeasuredQuantity failed = new("mainnet", "failed views");
+        return new FamilyResult(
+        [
+            Finding.Of(new Target("lost-views", "views without a block per 1000, epochs' median", Source, 1.64, 1.4, 2),
+                Of(none, FinalizedChain.LostViews))
+                .AsUnlike("this run has no outages, which is the default, and a real network always has some")
+                .About(failed, "without outages"),
+            Finding.Of(new Target("lost-views-ordinary", "the same with ordinary outages", Source, 1.64, 0.3, 2),
+                Of(ordinary, FinalizedChain.LostViews)).AsFit("the outage rate is fitted on this value")
+                .About(failed, "with ordinary outages"),
+            Finding.Of(new Target("march-2025-blocks", "blocks per second while an operator's nodes were offline",
+                March, 1, 0.05), Of(wrong, BlockRate.Rate))
+                .AsFit("the number of offline nodes is not published; 10 of 94 is fitted on this value")
+                .About(new MeasuredQuantity(March, "block rate")),
+            Finding.Of(new Target("march-2025-view-time", "mean view time in that period, s", March, 0.8, 0.001, 4),
+                Of(wrong, ViewTimes.Mean)).About(new MeasuredQuantity(March, "view time")),
+        ], Table(none, ordinary, wrong));
+    }
+
+    private static string[] Table(RunFigures[] none, RunFigures[] ordinary, RunFigures[] wrong)
+    {
+        double away = Of(wrong, FinalizedChain.LostViews).Average();
+        (string Year, double Lost)[] epochs = [.. OwnFile.Rows("epochs-mainnet.csv")
+            .Select(row => (row[1].Text[..4], LostOf(row[2].Text, row[3].Text)))];
+        string share = (epochs.Max(epoch => epoch.Lost) / away).ToString("P0", CultureInfo.InvariantCulture);
+        return
+        [
+            "| failed views per 1,000 | epochs or runs | median | min | max |", "|---|---|---|---|---|",
+            .. epochs.GroupBy(epoch => epoch.Year)
+                .Select(year => Row($"mainnet, {year.Key}", [.. year.Select(epoch => epoch.Lost)])),
+            Row("simulated, no node offline", Of(none, FinalizedChain.LostViews)),
+            Row("simulated, ordinary outages", Of(ordinary, FinalizedChain.LostViews)),
+            Row("simulated, 10 nodes offline", Of(wrong, FinalizedChain.LostViews)),
+            "",
+            "The maximum is the epoch that ended on 19 March 2025. With 10 nodes always offline it would be "
+                + FormattableString.Invariant($"{away:F0}, so they were offline for {share} of that week."),
+            "",
+            "Epochs after June 2025 were not examined. For an ordinary epoch the model predicts the failed views of "
+                + "ordinary outages and a mean view time of 0.800 s.",
+        ];
+    }
+
+    private static double LostOf(string views, string blocks)
+    {
+        double all = double.Parse(views, CultureInfo.InvariantCulture);
+        return 1000 * (all - double.Parse(blocks, CultureInfo.InvariantCulture)) / all;
+    }
+
+    private static string Row(string what, double[] lost)
+    {
+        double[] ascending = [.. lost.Order()];
+        return FormattableString.Invariant($"| {what} | {lost.Length} | {BookedPauses.Median(ascending):F1} ")
+            + FormattableString.Invariant($"| {ascending[0]:F1} | {ascending[^1]:F1} |");
+    }
+
+    private static Func<RunFigures[]> Runs(Workbench bench, string trouble, int views, int seeds) =>
+        bench.Each(WrittenRuns.Of(string.Create(CultureInfo.InvariantCulture, $$"""
+            profile: mainnet-2024
+            nodes: { consensus: 94, collection: 0, execution: 0, verification: 0, access: 0 }
+            {{WrittenRuns.Gossip}}
+            {{trouble}}
+            epoch: { views: {{views}}, target-view-time: 800ms }
+            seeds: 1..{{seeds}}
+            duration: { epochs: 1 }
+            """)), RunFigures.Of, warmupViews: 100);
+
+    private static double[] Of(RunFigures[] runs, MetricDefinition metric) => [.. runs.Select(run => run[metric])];
+}

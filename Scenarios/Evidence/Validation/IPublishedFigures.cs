@@ -1,0 +1,20 @@
+namespace FlowSim.Scenarios.Evidence.Validation;
+
+/// <summary>A validation family: reference values that share one simulation setup.</summary>
+public interface IPublishedFigures
+{
+    /// <summary>The id that <c>validate --only</c> accepts.</summary>
+    string Id { get; }
+
+    string Title { get; }
+
+    /// <summary>The default kind of reference of its values.</summary>
+    HeldAgainst HeldAgainst { get; }
+
+    /// <summary>The simulated setup and its assumptions, in Markdown.</summary>
+    string Setup { get; }
+
+    /// <summary>Schedules the family's runs.</summary>
+    /// <returns>The comparison, to call once the runs are done.</returns>
+    Func<FamilyResult> Prepare(Workbench bench);
+}

@@ -1,0 +1,106 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.HotStuff;
+using FlowSim.Specs;
+
+namespace FlowSim.Scenarios.Evidence.Validation;
+
+/// <summary>The impact of offline nodes, compared with closed forms for independently offline leaders.</summary>
+internal sealed class OfflineLeaders : IPublishedFigures
+{
+    private const int Nodes = 20;
+    private const ulong Views = 3_000;
+    private const int Seeds = 20;
+
+    /// <summary>The equivalence margin where the expected value is zero.</summary>
+    private const double LeastMargin = 0.001;
+
+    private static readonly int[] Offline = [0, 1, 2, 3, 4];
+
+    public string Id => "offline-leaders";
+
+    public string Title => "View time, block rate, finality and timeouts with offline nodes";
+
+    public HeldAgainst HeldAgainst => HeldAgainst.Mathematics;
+
+    public string Setup =>
+        "20 nodes of equal weight without latency or processing time, a fixed 800 ms per view (both controller limits) "
+        + "and a constant timeout of 1,045 ms; 20 seeds of 3,000 views. A view fails if its leader or the next leader "
+        + "is offline. Reference values are the rows LDR, flow-cc of `Scenarios/Data/closed-forms.csv` in FlowSim's "
+        + "source code.";
+
+    public Func<FamilyResult> Prepare(Workbench bench)
+    {
+        (int Offline, Func<Observed[]> Runs)[] cases = [.. Offline.Select(offline => (offline, Runs(bench, offline)))];
+        return () => new FamilyResult([.. cases.SelectMany(each => Compare(each.Offline, each.Runs()))], []);
+    }
+
+    private static Func<Observed[]> Runs(Workbench bench, int offline)
+    {
+        RunSpec[] specs = [.. Enumerable.Range(1, Seeds).Select(seed => Spec((ulong)seed, offline))];
+        return bench.Each(specs, spec =>
+        {
+            var observer = new RunObserver(new RunKey("", "", spec.Seed), spec, Workbench.WarmupViews);
+            var finality = new FirstFinality();
+            bench.Run(spec, new Pair(observer, finality));
+            Measurement measured = observer.Measure();
+            return new Observed(
+                Value(measured, ViewTimes.Mean), Value(measured, BlockRate.Rate),
+                finality.Mean, Value(measured, ViewTimes.LeftByTc));
+        });
+    }
+
+    private static IEnumerable<Finding> Compare(int offline, Observed[] seen)
+    {
+        string p = ((double)offline / Nodes).ToString("0.##", CultureInfo.InvariantCulture);
+        yield return Of("VIEW", "mean view time, s", p, 0.005, seen.Select(run => run.ViewTime));
+        yield return Of("RATE", "finalized blocks per second", p, 0.01, seen.Select(run => run.BlockRate));
+        yield return Of("FIN", "publication to finality, s", p, 0.02, seen.Select(run => run.Finality));
+        yield return Of("TO1000", "views left by TC, per 1000", p, 0.05, seen.Select(run => run.Timeouts));
+    }
+
+    private static Finding Of(string kind, string what, string p, double margin, IEnumerable<double> runs)
+    {
+        string row = $"LDR-{kind}-flow-cc-{p}";
+        double expected = ClosedForms.Value(row);
+        var figure = new Target(row, $"{what}, {p} offline", "closed form", expected,
+            Math.Max(LeastMargin, margin * expected), 4);
+        return Finding.Of(figure, [.. runs]);
+    }
+
+    private static double Value(Measurement measured, MetricDefinition metric) =>
+        measured[metric.Name] ?? throw new InvalidOperationException($"{metric.Name} was not measured");
+
+    private static RunSpec Spec(ulong seed, int offline)
+    {
+        // The epoch outlasts the run, so that its end has no effect.
+        const ulong EpochViews = 10 * Views;
+        RunSpec world = IdealWorld.Of(Nodes, seed, Views,
+            new EpochTiming(default, new View(EpochViews - 1), EpochViews * 4 / 5, EpochViews * 4 / 5));
+        SimDuration tau = SimDuration.FromMilliseconds(800);
+        return world with
+        {
+            Parameters = new Parameters(
+                world.Parameters.Pacemaker with { HappyPathMaxRoundFailures = 1_000_000 },
+                world.Parameters.CruiseControl with { MinViewDuration = tau, MaxViewDuration = tau }),
+            NodeFaults = offline == 0 ? [] : [IdealWorld.Off(Nodes, offline)],
+        };
+    }
+
+    internal sealed record Observed(double ViewTime, double BlockRate, double Finality, double Timeouts);
+
+    private sealed class Pair(IProbe first, IProbe second) : IProbe
+    {
+        public void On(in TraceEvent entry)
+        {
+            first.On(entry);
+            second.On(entry);
+        }
+
+        public void End(SimTime at)
+        {
+            first.End(at);
+            second.End(at);
+        }
+    }
+}

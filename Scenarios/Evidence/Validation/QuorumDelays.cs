@@ -1,0 +1,112 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.HotStuff;
+using FlowSim.Specs;
+
+namespace FlowSim.Scenarios.Evidence.Validation;
+
+/// <summary>Time to reach a quorum with exponential link delays, compared with order statistics.</summary>
+internal sealed class QuorumDelays : IPublishedFigures
+{
+    private const ulong Views = 1_500;
+    private const int Seeds = 16;
+
+    public string Id => "quorum-delays";
+
+    public string Title => "View time with exponentially distributed link delays";
+
+    public HeldAgainst HeldAgainst => HeldAgainst.Mathematics;
+
+    public string Setup =>
+        "Equal weights, exponential one-way delays with mean 1 s, no processing time, no publication delay and no "
+        + "timeouts; 16 seeds of 1,500 views. The closed form is the (q-1)-th order statistic of n-1 sums of two "
+        + "delays (rows VIEW-ERL2).";
+
+    public Func<FamilyResult> Prepare(Workbench bench)
+    {
+        (int Nodes, Func<double[]> Runs)[] cases =
+            [.. ((int[])[4, 10, 50, 94]).Select(nodes => (nodes, Runs(bench, nodes)))];
+        return () => Compare([.. cases.Select(each => (each.Nodes, each.Runs()))]);
+    }
+
+    private static Func<double[]> Runs(Workbench bench, int nodes) => bench.Each(
+        [.. Enumerable.Range(1, Seeds).Select(seed => Spec(nodes, (ulong)seed))],
+        measured => measured[ViewTimes.Mean.Name]!.Value);
+
+    private static FamilyResult Compare((int Nodes, double[] Runs)[] cases)
+    {
+        List<Finding> findings = [];
+        foreach ((int nodes, double[] runs) in cases)
+        {
+            string row = string.Create(CultureInfo.InvariantCulture, $"VIEW-ERL2-{nodes}");
+            double expected = ClosedForms.Value(row);
+            findings.Add(Finding.Of(new Target(row, $"mean view time, {nodes} nodes, s", "closed form", expected,
+                0.03 * expected), runs, Why));
+            double refined = OwnLeg(nodes);
+            findings.Add(Finding.Of(new Target($"{row}-own-leg", "the same, including the delay to the next leader, s",
+                "closed form", refined, 0.03 * refined), runs, Rest));
+        }
+
+        return new FamilyResult(findings, []);
+    }
+
+    private const string Why =
+        "the closed form assumes that every vote takes two hops and that the next leader has the block from the start. "
+        + "In the protocol the next leader's own vote takes one hop, and it cannot certify a block before receiving "
+        + "it, which matters more in a large committee. The next row accounts for both";
+
+    private const string Rest =
+        "a block that arrives before its parent has to wait for it, which the closed form ignores";
+
+    /// <summary>
+    /// The expected view time with n nodes and quorum q: the mean of max(L, X). L is the proposal's delay to the next
+    /// leader. X is the (q-2)-th smallest of n-2 two-hop delays, as proposer and next leader vote without further
+    /// delay. If one node leads twice in a row, the published formula applies.
+    /// </summary>
+    private static double OwnLeg(int nodes)
+    {
+        const double Step = 0.001;
+        int quorum = 2 * nodes / 3 + 1;
+        double mean = 0;
+        for (double t = Step / 2; t < 40; t += Step)
+        {
+            double twoLegs = 1 - Math.Exp(-t) * (1 + t);
+            double other = (1 - Math.Exp(-t)) * AtLeast(quorum - 2, nodes - 2, twoLegs);
+            double same = AtLeast(quorum - 1, nodes - 1, twoLegs);
+            mean += Step * (1 - other + (other - same) / nodes);
+        }
+
+        return mean;
+    }
+
+    /// <summary>The binomial upper tail probability.</summary>
+    private static double AtLeast(int successes, int trials, double chance)
+    {
+        double sum = 0;
+        double term = Math.Pow(chance, trials);
+        for (int k = trials; k >= successes; k--)
+        {
+            sum += term;
+            term *= k * (1 - chance) / ((trials - k + 1) * chance);
+        }
+
+        return sum;
+    }
+
+    private static RunSpec Spec(int nodes, ulong seed)
+    {
+        const ulong EpochViews = 10 * Views;
+        RunSpec world = IdealWorld.Of(nodes, seed, Views,
+            new EpochTiming(default, new View(EpochViews - 1), EpochViews, EpochViews));
+        return world with
+        {
+            Network = IdealWorld.Latency(p => -1e9 * DeterministicMath.Log(1 - p)),
+            Parameters = new Parameters(
+                world.Parameters.Pacemaker with
+                {
+                    MinTimeout = SimDuration.FromSeconds(600),
+                    MaxTimeout = SimDuration.FromSeconds(600),
+                },
+                world.Parameters.CruiseControl with { Enabled = false, FallbackProposalDelay = SimDuration.Zero }),
+        };
+    }
+}

@@ -1,0 +1,126 @@
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>A map factor: parameter sets, an input, or the share of faulty or Byzantine nodes.</summary>
+/// <remarks>Entries are written as in <c>faults</c> and <c>liars</c>, but without a share. Each level is parsed with
+/// its share inserted, so the same checks apply. A share of 0 % omits the entry.</remarks>
+public static class AxisFormat
+{
+    private static readonly Field<string> Name = new("name", Applies.Always, Scalars.Name, "The axis label.", true);
+
+    private static readonly Field<IReadOnlyList<YamlScalar>> Sets = new("sets", Applies.Always,
+        new ListShape<YamlScalar>("a list of at least one set",
+            Scalars.Placed(Scalars.SetName), 1, 100),
+        "The levels of this factor: parameter sets of the scenario.");
+
+    private static readonly Field<(WrittenFault Text, YamlMapping Node)> Fault = new("fault", Applies.Always,
+        new MappedShape<WrittenFault, (WrittenFault, YamlMapping)>(
+            FaultFormat.Shape, (fault, node) => (fault, (YamlMapping)node)),
+        "A crash, pause, slow-node or clock-skew fault whose share of nodes is varied.");
+
+    private static readonly Field<(WrittenLiar Text, YamlMapping Node)> Liar = new("liar", Applies.Always,
+        new MappedShape<WrittenLiar, (WrittenLiar, YamlMapping)>(
+            LiarFormat.Shape, (liar, node) => (liar, (YamlMapping)node)),
+        "A Byzantine behaviour whose share of nodes is varied.");
+
+    private static readonly Field<IReadOnlyList<(long Share, YamlScalar At)>> Share = new("share", Applies.Always,
+        new ListShape<(long, YamlScalar)>("a list of at least one share",
+            new MappedShape<long, (long, YamlScalar)>(Scalars.Percent, (share, node) => (share, (YamlScalar)node)),
+            1, 100),
+        "The levels of this factor: shares of the nodes in ascending order, such as [0%, 5%, 10%].");
+
+    private static readonly Field<YamlScalar> Input = new("input", Applies.Always,
+        Scalars.Placed(SweepFormat.Parameter), "Any input, by its path or short name, as in a 'sweep'.");
+
+    private static readonly Field<IReadOnlyList<YamlScalar>> Levels = new("values", Applies.Always, SweepFormat.Levels,
+        "The levels of this factor: values of its 'input'.");
+
+    public static readonly Section<WrittenAxis> Section = new("a factor",
+        [Name, Sets, Fault, Liar, Share, Input, Levels], Build, Sets, Fault, Liar, Input);
+
+    private static WrittenAxis OfInput(Values at, string name)
+    {
+        if (at.Has(Share) || !at.Has(Levels))
+            throw at.Error("an 'input' has its levels under 'values', such as 'values: [1s, 2s]'", Share, Input);
+        ScenarioFormat.RefuseSameNames("level", at.Get(Levels), value => value);
+        IEnumerable<WrittenLevel> levels = at.Get(Levels)
+            .Select(value => new WrittenLevel(value.Text, $"{name}={value.Text}", null, null, null) { Value = value });
+        return new WrittenAxis(name, false, [.. levels]) { Input = at.Get(Input) };
+    }
+
+    private static WrittenAxis Build(Values at)
+    {
+        string name = at.Get(Name);
+        if (at.Has(Input)) return OfInput(at, name);
+        if (at.Has(Levels)) throw at.Error("'values' needs an 'input'; remove it", Levels);
+        if (at.Has(Sets))
+        {
+            if (at.Has(Share)) throw at.Error("'share' does not apply to 'sets'; remove it", Share);
+            return new WrittenAxis(name, true, SetsOf(at.Get(Sets)));
+        }
+
+        if (!at.Has(Share)) throw at.Error("this lacks the key 'share', which lists the levels", Fault, Liar);
+        List<WrittenLevel> levels = [];
+        long last = -1;
+        foreach ((long share, YamlScalar scalar) in at.Get(Share))
+        {
+            if (share <= last) throw scalar.At.Error(
+                $"{scalar.Text} is not above the previous share; list shares in ascending order");
+            last = share;
+            string percent = FormattableString.Invariant($"{share / 10_000m:0.####}");
+            levels.Add(new WrittenLevel($"{percent} %", $"{name}-{percent}", null,
+                at.Has(Fault) ? WithShare(at.Get(Fault), share, scalar) : null,
+                at.Has(Liar) ? WithShare(at.Get(Liar), share, scalar) : null));
+        }
+
+        return new WrittenAxis($"{name} (share of the nodes)", false, levels) { Name = name };
+    }
+
+    private static List<WrittenLevel> SetsOf(IReadOnlyList<YamlScalar> sets)
+    {
+        List<WrittenLevel> levels = [];
+        foreach (YamlScalar set in sets)
+        {
+            if (levels.Exists(level => level.Name == set.Text))
+                throw set.At.Error($"set '{set.Text}' is listed twice");
+            levels.Add(new WrittenLevel(set.Text, set.Text, set, null, null));
+        }
+
+        return levels;
+    }
+
+    private static WrittenFault? WithShare((WrittenFault Text, YamlMapping Node) fault, long share, YamlScalar scalar)
+    {
+        if (fault.Text is not WrittenFault.AtNodes { Who: var who, WhoKey: var key })
+            throw fault.Text.At.Error($"'{fault.Text.Kind}' has no share to vary; "
+                + $"allowed: {string.Join(", ", FaultFormat.AtNodes.Select(kind => kind.Field.Key))}");
+        RefuseFixed(who);
+        return share == 0 ? null : FaultFormat.Shape.Read(Added(fault.Node, key, scalar));
+    }
+
+    private static WrittenLiar? WithShare((WrittenLiar Text, YamlMapping Node) liar, long share, YamlScalar scalar)
+    {
+        RefuseFixed(liar.Text.Who);
+        return share == 0 ? null : LiarFormat.Shape.Read(Added(liar.Node, liar.Text.Kind, scalar));
+    }
+
+    private static void RefuseFixed(WrittenChoice who)
+    {
+        if (who.Count is not null || who.SharePerMillion is not null)
+            throw who.At.Error("the axis sets the number of nodes; remove 'count' and 'share' here");
+    }
+
+    /// <summary>Copies an entry, adding a share to the node selector under a key.</summary>
+    private static YamlMapping Added(YamlMapping mapping, string key, YamlScalar share) => mapping with
+    {
+        Entries = [.. mapping.Entries.Select(entry =>
+            entry.Key.Text != key ? entry : entry with { Value = Added((YamlMapping)entry.Value, share) })],
+    };
+
+    private static YamlMapping Added(YamlMapping choice, YamlScalar share) => choice with
+    {
+        At = share.At,
+        Entries = [.. choice.Entries, new YamlEntry(new YamlScalar(share.At, "share", false), share)],
+    };
+}

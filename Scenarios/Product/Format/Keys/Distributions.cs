@@ -1,0 +1,92 @@
+using System.Collections.Concurrent;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>Parses distributions: a constant, uniform, exponential or lognormal.</summary>
+/// <remarks>The limits on median and sigma keep a lognormal's top quantile far inside 64 bits: a median of one hour
+/// times exp(3 × 4.2) is below 1.2e18 nanoseconds, and one month times exp(1.2 × 4.8) is below 8.3e17.</remarks>
+public static class Distributions
+{
+    private const double WidestSigma = 3;
+    private const double WidestSigmaOfLong = 1.2;
+    private const long LargestRatio = 1_000;
+    private const int MostShared = 1_000;
+
+    /// <summary>The tables made so far. Each takes 16 KB, and a sweep reads the same ones for every set.</summary>
+    private static readonly ConcurrentDictionary<(string Kind, long First, double Second), Quantiles> Tables = new();
+
+    /// <summary>A distribution of durations, in nanoseconds.</summary>
+    public static readonly Shape<Quantiles> OfDurations = Of(
+        "a duration such as 5ms, or one of {uniform}, {exponential}, {lognormal}",
+        Nanoseconds(SimDuration.FromSeconds(3600)));
+
+    /// <summary>A distribution of durations up to a month, in nanoseconds.</summary>
+    public static readonly Shape<Quantiles> OfLongDurations = Of(
+        "a duration such as 5m, or one of {uniform}, {exponential}, {lognormal}",
+        Nanoseconds(SimDuration.FromSeconds(30 * 86_400)),
+        WidestSigmaOfLong);
+
+    /// <summary>A distribution of ratios, in millionths.</summary>
+    public static readonly Shape<Quantiles> OfRatios = Of(
+        "a number such as 0.02, or one of {uniform}, {exponential}, {lognormal}",
+        Scalars.Millionths(LargestRatio));
+
+    internal static Quantiles Constant(long value) => Shared("constant", value, 0, () => Quantiles.Constant(value));
+
+    private static MappedShape<SimDuration, long> Nanoseconds(SimDuration most) => new(
+        Scalars.Duration(SimDuration.Zero, most), (time, _) => time.Nanoseconds, count => new SimDuration(count));
+
+    private static EitherShape<Quantiles> Of(
+        string expected, Shape<long> amount, double widestSigma = WidestSigma)
+    {
+        Field<Quantiles> uniform = new("uniform", Applies.Always, new MappedShape<IReadOnlyList<long>, Quantiles>(
+            new ListShape<long>("a pair [low, high]", amount, 2, 2), Uniform),
+            "Uniform between low and high.");
+        Field<Quantiles> exponential = new("exponential", Applies.Always, new MappedShape<long, Quantiles>(
+            amount, (mean, _) => Shared("exponential", mean, 0, () => Quantiles.Exponential(mean))),
+            "Exponential with this mean.");
+        Field<Quantiles> lognormal = new("lognormal", Applies.Always, Lognormal(amount, widestSigma),
+            "Lognormal, given by its median and the standard deviation of its logarithm.");
+        Section<Quantiles> form = new("a distribution", [uniform, exponential, lognormal],
+            at => at.Has(uniform) ? at.Get(uniform)
+                : at.Has(exponential) ? at.Get(exponential) : at.Get(lognormal),
+            uniform, exponential, lognormal);
+        MappedShape<long, Quantiles> constant = new(amount,
+            (value, _) => Constant(value),
+            cost => cost.IsConstant ? cost.Least : throw new NotSupportedException("this is no constant"));
+        return new EitherShape<Quantiles>(expected, constant, null, form) { Advice = node => AsUniform(node, amount) };
+    }
+
+    private static Quantiles Shared(string kind, long first, double second, Func<Quantiles> make)
+    {
+        if (Tables.TryGetValue((kind, first, second), out Quantiles? known)) return known;
+        if (Tables.Count >= MostShared) Tables.Clear();
+        return Tables[(kind, first, second)] = make();
+    }
+
+    /// <summary>A hint to write a range or pair as <c>uniform</c>; null for other input.</summary>
+    private static string? AsUniform(YamlNode node, Shape<long> amount)
+    {
+        IReadOnlyList<YamlNode> ends = node is YamlScalar range && WindowFormat.EndsOf(range.Text) is var (low, high)
+            ? [range with { Text = low }, range with { Text = high }]
+            : node.Each;
+        return ends is [YamlScalar first, YamlScalar last] && ends.All(amount.Takes) && !amount.Takes(node)
+            ? $"for a range write {{ uniform: [{first.Text}, {last.Text}] }}"
+            : null;
+    }
+
+    private static Section<Quantiles> Lognormal(Shape<long> amount, double widestSigma)
+    {
+        Field<long> median = new("median", Applies.Always, amount, "The median.", isRequired: true);
+        Field<double> sigma = new("sigma", Applies.Always, Scalars.Real(0, widestSigma),
+            "Standard deviation of the natural logarithm.", isRequired: true);
+        return new Section<Quantiles>("a lognormal distribution", [median, sigma],
+            at => Shared("lognormal", at.Get(median), at.Get(sigma),
+                () => Quantiles.Lognormal(at.Get(median), at.Get(sigma))));
+    }
+
+    private static Quantiles Uniform(IReadOnlyList<long> range, YamlNode node) => range[0] <= range[1]
+        ? Shared("uniform", range[0], range[1], () => Quantiles.Uniform(range[0], range[1]))
+        : throw node.At.Error("the range is reversed; write [low, high]");
+}

@@ -1,0 +1,64 @@
+using FlowSim.Scenarios.Reading;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>The rollout keys that time restarts within a wave.</summary>
+public static class PaceFormat
+{
+    private const long Million = 1_000_000;
+
+    private static readonly Field<long> Prompt = new("prompt", Applies.Always, Scalars.Percent,
+        "Share of nodes that upgrade after a median of 4 hours. ASSUMPTION.");
+    private static readonly Field<long> Normal = new("normal", Applies.Always, Scalars.Percent,
+        "Share of nodes that upgrade after a median of 2 days. ASSUMPTION.");
+    private static readonly Field<long> Laggard = new("laggard", Applies.Always, Scalars.Percent,
+        "Share of nodes that upgrade after a median of 10 days. ASSUMPTION.");
+
+    /// <summary>All ways to time a wave's restarts. By default they are simultaneous.</summary>
+    public static readonly IReadOnlyList<PaceKind> Kinds =
+    [
+        PaceKind.Of("window", Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
+            "Each node of a wave restarts at a random time within this window. Default 0s: all at once.",
+            length => new Pace.Window(length)),
+        PaceKind.Of("habits", new Section<IReadOnlyList<Habit>>("habits", [Prompt, Normal, Laggard], HabitsOf),
+            "An alternative to 'window': shares of nodes by operator response time. The remaining nodes are never "
+            + "upgraded.",
+            shares => new Pace.Habits(shares)),
+    ];
+
+    /// <summary>Reads how a wave's restarts are timed; simultaneous by default.</summary>
+    /// <exception cref="ScenarioException">Two paces are given.</exception>
+    public static Pace Read(Values at, IReadOnlyList<PaceKind> kinds)
+    {
+        PaceKind? chosen = null;
+        foreach (PaceKind kind in kinds)
+        {
+            if (!at.Has(kind.Key)) continue;
+            if (chosen is not null)
+                throw at.Error($"'{kind.Key.Key}' and '{chosen.Key.Key}' are mutually exclusive; keep one", kind.Key);
+            chosen = kind;
+        }
+
+        return chosen?.Read(at) ?? Pace.AtOnce;
+    }
+
+    private static IReadOnlyList<Habit> HabitsOf(Values at)
+    {
+        List<Habit> habits = [];
+        long sum = 0;
+        foreach ((Field<long> field, Quantiles delay) in
+            ((Field<long>, Quantiles)[])[(Prompt, Habit.Prompt), (Normal, Habit.Normal), (Laggard, Habit.Laggard)])
+        {
+            long share = at.Or(field, 0);
+            if ((sum += share) > Million)
+                throw at.Error(FormattableString.Invariant($"the habits add up to {sum / 10_000m:0.####}% of the ")
+                    + "nodes; at most 100%", field);
+            if (share > 0) habits.Add(new Habit(share, delay));
+        }
+
+        return habits.Count > 0
+            ? habits
+            : throw at.Error("all shares under 'habits' are 0; write for instance { prompt: 60% }");
+    }
+}

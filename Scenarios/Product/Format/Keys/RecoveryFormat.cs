@@ -1,0 +1,90 @@
+using FlowSim.Scenarios.Reading;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>An entry of <c>recovery</c>: what operators do about an incident, and how long they take.</summary>
+public static class RecoveryFormat
+{
+    private const string Install = "install";
+
+    private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
+
+    private static readonly Field<Alarm> When = new("when", Applies.Always, Choices.Of("an alert",
+        [("no-final-block", Alarm.NoFinalBlock), ("no-seal", Alarm.NoSeal), ("node-failure", Alarm.NodeFailure)]),
+        "The alert that triggers the recovery: finalization stalls, sealing stalls, or a node exits with an error. "
+        + "After node-failure the steps apply only to that node.", true);
+
+    internal static readonly Field<SimDuration> For = new("for", Applies.Always,
+        Scalars.Duration(SimDuration.FromSeconds(10), Month),
+        "How long the stall must last before the alert fires. ASSUMPTION.", "5m")
+    { Label = "Alert after" };
+
+    internal static readonly Field<Quantiles> Diagnosis = new("diagnosis", Applies.Always,
+        Distributions.OfLongDurations,
+        "Time from the alert until operators know what to do. Default lognormal, median 30m, sigma 0.8. ASSUMPTION.")
+    {
+        Default = "{ lognormal: { median: 30m, sigma: 0.8 } }",
+        Label = "Diagnosis time",
+        Range = new("diagnosis", "the diagnosis time", 3, Order: 11),
+    };
+
+    private static readonly Field<(string Act, Remedy? What, Role? Role)> Act = new("act", Applies.Always, Choices.Of(
+        "an operator action",
+        [
+            (Install, (Install, (Remedy?)null, (Role?)null)),
+            ("roll-back", ("roll-back", Remedy.RollBack, Role.Execution)),
+            ("verify-again", ("verify-again", Remedy.VerifyAgain, Role.Verification)),
+            ("clear-fork-evidence", ("clear-fork-evidence", Remedy.ClearForkEvidence, Role.Consensus)),
+            ("emergency-sealing", ("emergency-sealing", Remedy.EmergencySealing, Role.Consensus)),
+        ]),
+        "install: nodes with a different image restart with this one. roll-back: execution nodes that failed, "
+        + "contradict a seal or have unsealed results of another image load their state, and re-execute the blocks for "
+        + "which their own result is not sealed. verify-again: verification nodes re-verify their chunks of unsealed "
+        + "results, with no limit on chunk workers. clear-fork-evidence: consensus nodes restart without their "
+        + "stored execution fork evidence. emergency-sealing: from then on, consensus nodes seal old results without "
+        + "approvals.", true);
+
+    private static readonly Field<WrittenChoice> Of = new("of", Applies.Always, ChoiceFormat.Section,
+        "The nodes to act on. Default all nodes that the action applies to.");
+
+    private static readonly Field<SimDuration> After = new("after", Applies.Always,
+        Scalars.Duration(SimDuration.Zero, Month),
+        "Delay after the diagnosis. The swap-delay and the downtime under 'operators' are added for each node. Default "
+        + "0s.");
+
+    private static readonly Field<YamlScalar> Image = new("image", Applies.Always, ImageName.Shape,
+        "For install: the image to install.");
+
+    private static readonly Field<IReadOnlyList<WrittenRecoveryStep>> Steps = new("steps", Applies.Always,
+        new ListShape<WrittenRecoveryStep>("a list of steps", new Section<WrittenRecoveryStep>("a recovery step",
+            [Act, Of, After, Image], Step), 1, 100),
+        "The operators' actions. Steps that are due at the same time on a node share one restart.", true);
+
+    public static readonly Section<WrittenRecovery> Section = new("an incident recovery",
+        [When, For, Diagnosis, Steps], Build);
+
+    private static WrittenRecovery Build(Values at)
+    {
+        Alarm when = at.Get(When);
+        if (when == Alarm.NodeFailure && at.Has(For))
+            throw at.Error("node-failure alerts immediately; remove 'for'", For);
+        var usual = new RecoveryPlan(when, []);
+        return new WrittenRecovery(at.At, usual with
+        {
+            For = at.Or(For, usual.For),
+            Diagnosis = at.Or(Diagnosis, usual.Diagnosis),
+        }, at.Get(Steps));
+    }
+
+    private static WrittenRecoveryStep Step(Values at)
+    {
+        (string act, Remedy? what, Role? role) = at.Get(Act);
+        if (what is null != at.Has(Image))
+            throw what is null
+                ? at.Error($"'{act}' lacks the key 'image'", Act)
+                : at.Error($"'image' does not apply to '{act}'; remove it", Image);
+        return new WrittenRecoveryStep(
+            at.At, at.Or(Of, null!), role, at.Or(After, SimDuration.Zero), at.Or(Image, null!), what);
+    }
+}

@@ -1,0 +1,114 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using FlowSim.HotStuff;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>A duration that may be written relative to another parameter: <c>target-view-time + 110ms</c>.</summary>
+/// <remarks>The referenced parameter may differ between sets, so <see cref="In"/> resolves the value per set.</remarks>
+public sealed class RelativeDuration(SimDuration least, SimDuration most) : Shape<SimDuration>
+{
+    private const string Pattern = @"^([a-z][a-z-]*)(?: *([+-]) *([0-9.].*))?$";
+
+    private readonly ScalarShape<SimDuration> plain = Scalars.Duration(least, most);
+
+    public override string Expected => plain.Expected;
+
+    public override string Allowed => $"{plain.Allowed}, or a relative value such as target-view-time + 110ms";
+
+    public override JsonObject Schema(bool isPartial) => new()
+    {
+        ["anyOf"] = new JsonArray(plain.Schema(isPartial),
+            new JsonObject { ["type"] = "string", ["pattern"] = Pattern }),
+    };
+
+    internal override bool IsReadLater => true;
+
+    public override SimDuration Read(YamlNode node) => plain.Read(node);
+
+    public override string TextOf(SimDuration value) => GoDuration.FormatFlag(value);
+
+    public override void Check(YamlNode node)
+    {
+        if (node is YamlList { Items.Count: > 1 })
+            throw node.At.Error("expected one duration, found a list; to try each value, move the key and its list "
+                + "from 'sets' to 'sweep'");
+        if (Relation(node) is not { } relation) plain.Check(node);
+        else if (relation.By is { } by) Scalars.Duration(SimDuration.Zero, most).Check(by);
+    }
+
+    /// <summary>Formats a relative duration in scenario syntax.</summary>
+    public static string TextOf(string to, SimDuration by, bool isLess = false) => by < SimDuration.Zero
+        ? TextOf(to, new SimDuration(-by.Nanoseconds), !isLess)
+        : $"{to} {(isLess ? '-' : '+')} {GoDuration.FormatFlag(by)}";
+
+    /// <summary>A set's value of a duration parameter or of the target view time.</summary>
+    public static SimDuration ValueOf(string key, ParameterSet set) => Setting(key) is { } setting
+        ? GoDuration.Parse(setting.TextIn(set.Parameters))
+        : set.Epoch.TargetView;
+
+    /// <summary>Rejects a reference to anything but a duration parameter.</summary>
+    public static void RefuseUnknown(string key, YamlNode askedAt)
+    {
+        if (!IsDuration(key))
+            throw askedAt.At.Error($"'{key}' is not a duration parameter; {Nearest.Allowed(key, [.. Names])}");
+    }
+
+    /// <summary>Resolves a set's relative durations to absolute ones.</summary>
+    /// <param name="written">The set's parameters.</param>
+    /// <param name="targetView">The set's target view time.</param>
+    /// <exception cref="ScenarioException">A reference is unknown or circular.</exception>
+    public static YamlMapping In(YamlMapping written, SimDuration targetView)
+    {
+        return written with
+        {
+            Entries =
+            [
+                .. written.Entries.Select(entry => Relation(entry.Value) is null || !IsDuration(entry.Key.Text)
+                    ? entry
+                    : entry with { Value = Plain(entry, Value(entry.Key.Text, entry.Value, [])) }),
+            ],
+        };
+
+        SimDuration Value(string key, YamlNode askedAt, IReadOnlyList<string> asking)
+        {
+            if (key == EpochFormat.TargetViewTime.Key) return targetView;
+            RefuseUnknown(key, askedAt);
+            if (asking.Contains(key))
+                throw askedAt.At.Error(
+                    $"'{key}' is defined in terms of itself; give one of the durations an absolute value");
+            if (written.Find(key) is not { } node)
+                return GoDuration.Parse(Setting(key)!.TextIn(Parameters.Shipped));
+            if (Relation(node) is not { } relation) return TypedDuration.Parse(((YamlScalar)node).Text);
+            SimDuration from = Value(relation.To, node, [.. asking, key]);
+            SimDuration by = relation.By is null ? SimDuration.Zero : TypedDuration.Parse(relation.By.Text);
+            SimDuration value = relation.IsLess ? from - by : from + by;
+            return value >= SimDuration.Zero ? value
+                : throw node.At.Error($"this evaluates to {GoDuration.Format(value)}; it must be 0s or more");
+        }
+    }
+
+    private static IEnumerable<string> Names => ParameterFormat.FlagSettings
+        .Where(setting => setting.Field.Shape is RelativeDuration).Select(setting => setting.Field.Key)
+        .Prepend(EpochFormat.TargetViewTime.Key);
+
+    private static bool IsDuration(string key) => Names.Contains(key);
+
+    private static Setting<Parameters>? Setting(string key) => ParameterFormat.FlagSettings.FirstOrDefault(setting =>
+        setting.Field.Key == key);
+
+    private static YamlScalar Plain(YamlEntry entry, SimDuration value) =>
+        new(entry.Value.At, GoDuration.Format(value), IsQuoted: false);
+
+    /// <summary>Parses a relative duration into reference and offset; null for an absolute one.</summary>
+    internal static (string To, bool IsLess, YamlScalar? By)? Relation(YamlNode node)
+    {
+        if (node is not YamlScalar scalar) return null;
+        Match match = Regex.Match(Keyboard.Typed(scalar.Text), Pattern);
+        if (!match.Success) return null;
+        Group by = match.Groups[3];
+        return (match.Groups[1].Value, match.Groups[2].Value is "-",
+            by.Success ? scalar with { Text = by.Value } : null);
+    }
+}

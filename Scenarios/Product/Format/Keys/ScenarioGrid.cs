@@ -1,0 +1,100 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>Expands a grid into one parameter set per strategy, test case and share of affected chunks.</summary>
+/// <param name="Text">The parsed grid.</param>
+public sealed record ScenarioGrid(WrittenGrid Text)
+{
+    private const double Billion = 1_000_000_000;
+
+    /// <summary>Reads a scenario section, applying the overrides of a grid column and row.</summary>
+    public delegate T? Layered<T>(params IReadOnlyList<YamlNode?> over);
+
+    /// <summary>
+    /// Whether the images keep their own shares of affected chunks, because the grid lists no <c>sensitivities</c>. The
+    /// share in the cell names is then only a label.
+    /// </summary>
+    internal bool KeepsSensitivities { get; private init; }
+
+    /// <summary>
+    /// Builds the grid. If it lists no <c>sensitivities</c> (shares of affected chunks), cell names use the share that
+    /// all image behaviours have in common. That label is 0 without behaviours, and "as written" if their shares
+    /// differ.
+    /// </summary>
+    internal static ScenarioGrid Of(WrittenGrid text, Layered<WrittenUpgrade> upgrade)
+    {
+        if (text.Sensitivities.Count > 0) return new ScenarioGrid(text);
+        long[] written =
+        [
+            .. (from strategy in text.Strategies
+                from one in text.Cases
+                from image in upgrade(strategy.Upgrade, one.Upgrade)?.Images ?? []
+                from entry in image.Behaviours
+                select entry.Behaviour.SensitivityPerBillion).Distinct(),
+        ];
+        double label = written.Length > 1 ? GridStudy.AsWritten : written.FirstOrDefault() / Billion;
+        return new ScenarioGrid(text with { Sensitivities = [label] }) { KeepsSensitivities = true };
+    }
+
+    /// <summary>The name of the parameter set for a strategy, grid case and sensitivity.</summary>
+    public static string CellOf(GridLayer strategy, GridLayer one, double sensitivity) =>
+        $"{strategy.Name.Text}+{one.Name.Text}+{GridStudy.LabelOf(sensitivity)}";
+
+    /// <summary>Splits a cell name into strategy, case and sensitivity, none of which contains '+'.</summary>
+    public static IReadOnlyList<string> PartsOf(string cell) => cell.Split('+');
+
+    /// <summary>Decodes the strategy of a study's arm from a baseline, which has only its name; null for other sets.
+    /// </summary>
+    internal static string? StoredStrategy(string set) => PartsOf(set) is [var strategy, "all", _] ? strategy : null;
+
+    /// <summary>All cells as sets: by strategy, then case, then sensitivity.</summary>
+    /// <param name="basis">The set that every cell starts from.</param>
+    /// <param name="protocol">Reads the protocol.</param>
+    /// <param name="upgrade">Reads the upgrade.</param>
+    public IReadOnlyList<ParameterSet> Cells(
+        ParameterSet basis, Layered<WrittenProtocol> protocol, Layered<WrittenUpgrade> upgrade)
+    {
+        List<ParameterSet> cells = [];
+        foreach (GridLayer strategy in Text.Strategies)
+        {
+            foreach (GridLayer one in Text.Cases)
+            {
+                WrittenUpgrade software = upgrade(strategy.Upgrade, one.Upgrade)
+                    ?? throw strategy.Name.At.Error(
+                        "this strategy has no 'images'; add them here or under the scenario's 'upgrade'");
+                cells.AddRange(Text.Sensitivities.Select(sensitivity => basis with
+                {
+                    Name = CellOf(strategy, one, sensitivity),
+                    Cell = [strategy.Name.Text, one.Name.Text, GridStudy.LabelOf(sensitivity)],
+                    Protocol = protocol(strategy.Protocol, one.Protocol),
+                    Upgrade = At(software, KeepsSensitivities ? null : sensitivity, one.BugChance),
+                    Faults = one.Faults,
+                }));
+            }
+        }
+
+        return cells;
+    }
+
+    private static WrittenUpgrade At(WrittenUpgrade text, double? sensitivity, double? bugChance)
+    {
+        if (sensitivity is not null && text.ImageTexts.SelectMany(image => image.Behaviours)
+            .FirstOrDefault(one => one.Value.Behaviour.ChangesSystemChunk) is { Name.At: var at })
+            throw at.Error("a grid's 'sensitivities' apply to all chunks alike; remove them, or 'system-chunk'");
+        long? perBillion = sensitivity is { } share ? (long)Math.Round(share * Billion) : null;
+        long? bugsPerBillion = bugChance is { } chance ? (long)Math.Round(chance * Billion) : null;
+        return text with
+        {
+            Images = [.. text.Images.Select(image => image with
+            {
+                Behaviours = [.. image.Behaviours.Select(entry => perBillion is { } instead
+                    ? entry with { Behaviour = entry.Behaviour with { SensitivityPerBillion = instead } }
+                    : entry)],
+                Bugs = [.. image.Bugs.Select(bug =>
+                    bug with { ChancePerBillion = bugsPerBillion ?? bug.ChancePerBillion })],
+            })],
+        };
+    }
+}

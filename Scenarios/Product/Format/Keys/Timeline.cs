@@ -1,0 +1,105 @@
+using FlowSim.HotStuff;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Specs;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>The epochs of a run and when it ends.</summary>
+/// <param name="Epochs">One more epoch than the run finishes, so that every view has a leader.</param>
+/// <param name="Stop">When the run ends.</param>
+/// <param name="FinishedEpochs">Epochs the run is meant to finish.</param>
+/// <param name="PlannedViews">Views the run is meant to pass.</param>
+public sealed record Timeline(
+    IReadOnlyList<EpochTiming> Epochs, StopCondition Stop, ulong FinishedEpochs, ulong PlannedViews)
+{
+    /// <summary>Extra views simulated after the last epoch, so that its last block is finalized.</summary>
+    private const ulong ViewsAfterTheEnd = 10;
+
+    /// <summary>
+    /// A run of fixed duration gets enough epochs even if views pass this many times as fast as planned.
+    /// </summary>
+    private const long LeastSpeedUp = 4;
+
+    /// <summary>Lower bound on the view duration of a committee spread over regions.</summary>
+    private static readonly SimDuration ShortestView = SimDuration.FromMilliseconds(50);
+
+    private const long LongestSeconds = 100L * 366 * 86_400;
+    private const long MostEpochs = 100_000;
+
+    /// <summary>Schedules consecutive epochs from the root view 0 until they cover the run.</summary>
+    /// <param name="cruise">Bounds the view rate.</param>
+    /// <param name="at">The scenario's source position, for errors.</param>
+    public static Timeline Of(EpochPlan plan, RunLength length, CruiseControlConfig cruise, Place at) =>
+        Of(plan, length, cruise, at, SimDuration.Zero);
+
+    /// <summary>Schedules the epochs of a run, with spare epochs in case a fixed-time run is extended.</summary>
+    internal static Timeline Of(
+        EpochPlan plan, RunLength length, CruiseControlConfig cruise, Place at, SimDuration extension)
+    {
+        ulong views = plan.Views;
+        if (length.Epochs is { } epochs)
+        {
+            ulong last = plan.FirstViewOf((ulong)epochs) - 1;
+            View stop = new(last + ViewsAfterTheEnd);
+            RefuseEndless(at, (Int128)epochs * plan.TargetSeconds);
+            return Build(plan, at, epochs, new StopCondition(stop, SimTime.Never), (ulong)epochs, last);
+        }
+
+        if (length.Views is { } count)
+        {
+            // N views are complete once view N + 1 is entered.
+            long needed = (long)plan.EpochOf((ulong)count + 1) + 1;
+            RefuseEndless(at, (Int128)count * plan.TargetSeconds / views);
+            return Build(plan, at, needed, new StopCondition(new View((ulong)count + 1), SimTime.Never),
+                plan.EpochOf((ulong)count + 1), (ulong)count);
+        }
+
+        SimDuration time = length.Time!.Value;
+        long wholeSeconds = ((time + extension).Nanoseconds - 1) / SimDuration.NanosecondsPerSecond + 1;
+        long covered = LeastSpeedUp * ((wholeSeconds - 1) / plan.TargetSeconds + 1);
+        SimDuration fastest = SimDuration.Max(ShortestView, ShortestViewOf(cruise));
+        long atFastest = (time + extension).Nanoseconds / fastest.Nanoseconds / (long)views + 1;
+        if (covered < atFastest) covered = long.Min(atFastest, MostEpochs);
+        // A run with a 'state' starts partway through its first epoch, so it needs one more epoch.
+        if (plan.State is not null) covered = long.Min(covered + 1, MostEpochs);
+        ulong planned = (ulong)((Int128)time.Nanoseconds * views
+            / ((Int128)plan.TargetSeconds * SimDuration.NanosecondsPerSecond));
+        StopCondition end = new(new View(checked(plan.FirstViewOf((ulong)covered) - 1)), SimTime.Zero + time);
+        return Build(plan, at, covered, end, plan.EpochOf(planned), planned);
+    }
+
+    /// <summary>The controller settings with the shortest views that live changes can lead to.</summary>
+    internal static CruiseControlConfig Fastest(Parameters flags, IEnumerable<WrittenLiveChange> changes) =>
+        LiveChange.Extremes(flags.CruiseControl, changes.SelectMany(change => change.Values)).MinBy(ShortestViewOf)!;
+
+    private static SimDuration ShortestViewOf(CruiseControlConfig cruise) =>
+        cruise.Enabled ? cruise.MinViewDuration : cruise.FallbackProposalDelay;
+
+    private static void RefuseEndless(Place at, Int128 seconds)
+    {
+        if (seconds > LongestSeconds)
+            throw at.Error("the planned run is longer than 100 years; shorten 'duration'");
+    }
+
+    private static Timeline Build(
+        EpochPlan plan, Place at, long covered, StopCondition stop, ulong finished, ulong planned)
+    {
+        if (covered > MostEpochs)
+            throw at.Error("this run could need more than 100,000 epochs; shorten 'duration'");
+        // The rest of the first epoch keeps the target view time, rounded to whole seconds.
+        long left = plan.State?.SecondsAt(plan) ?? plan.TargetSeconds;
+        if (plan.State is { } state && left > LongestSeconds)
+            throw state.At.Error(
+                "at the target view time the current epoch lasts more than 100 years; write an earlier 'final-view'");
+        long firstEnd = (plan.State?.EndsInSeconds ?? left) - plan.BehindSeconds;
+        List<EpochTiming> epochs = [];
+        for (ulong i = 0; i <= (ulong)covered; i++)
+        {
+            epochs.Add(new EpochTiming(new View(plan.FirstViewOf(i)), new View(plan.FirstViewOf(i + 1) - 1),
+                (ulong)(i == 0 ? left : plan.TargetSeconds),
+                unchecked((ulong)(firstEnd + (long)i * plan.TargetSeconds))));
+        }
+
+        return new Timeline(epochs, stop, finished, planned);
+    }
+}

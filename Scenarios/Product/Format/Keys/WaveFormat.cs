@@ -1,0 +1,56 @@
+using FlowSim.Scenarios.Reading;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>An entry of <c>waves</c>: the nodes that one stage of a rollout upgrades.</summary>
+public static class WaveFormat
+{
+    private const long Million = 1_000_000;
+
+    private static readonly Field<SimDuration> Soak = new("soak", Applies.Always,
+        Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
+        "Soak time: the pause after the wave's last restart. Default 0s.");
+
+    public static readonly IReadOnlyList<WaveKind> Kinds =
+    [
+        WaveKind.Of("canaries", Scalars.Whole(1, 10_000), "This many nodes of each role.",
+            (count, soak) => new Wave.Canaries((int)count, soak)),
+        WaveKind.Of("share", Scalars.Percent, "This share of each role's nodes, in addition to earlier waves.",
+            (share, soak) => new Wave.Share(share, soak)),
+        WaveKind.Of("role", Choices.Of("a role", NodesFormat.Roles),
+            "All nodes of this role that were in no earlier wave.",
+            (role, soak) => new Wave.OfRole(role, soak)),
+        WaveKind.Of("rest", RestShape, "All nodes that were in no earlier wave.", (_, soak) => new Wave.Rest(soak)),
+    ];
+
+    private static MappedShape<bool, bool> RestShape => new(Scalars.Truth, (isTrue, node) => isTrue
+        ? true
+        : throw node.At.Error("'rest: false' selects no nodes; remove this wave"));
+
+    public static Shape<IReadOnlyList<Wave>> ShapeOf(IReadOnlyList<WaveKind> kinds)
+    {
+        Field[] keys = [.. kinds.Select(kind => kind.Key)];
+        Section<Wave> section = new("a wave", [.. keys, Soak], at => kinds.First(kind => at.Has(kind.Key))
+            .Read(at, at.Or(Soak, SimDuration.Zero)), keys);
+        return new MappedShape<IReadOnlyList<Wave>, IReadOnlyList<Wave>>(
+            new ListShape<Wave>("a list of waves", section, 1, 10_000), RefuseMoreThanAll);
+    }
+
+    public static IReadOnlyList<Place> PlacesOf(YamlNode? waves) =>
+        waves is null ? [] : [.. waves.Each.Select(item => item.At)];
+
+    private static IReadOnlyList<Wave> RefuseMoreThanAll(IReadOnlyList<Wave> waves, YamlNode node)
+    {
+        long share = 0;
+        for (int i = 0; i < waves.Count; i++)
+        {
+            share += waves[i].RaisePerMillion;
+            if (share > Million)
+                throw node.Each[i].At.Error("with this wave the shares add up to "
+                    + System.FormattableString.Invariant($"{share / 10_000m:0.####}% of the nodes; at most 100%"));
+        }
+
+        return waves;
+    }
+}

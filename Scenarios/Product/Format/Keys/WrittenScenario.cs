@@ -1,0 +1,95 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>A parsed scenario, validated section by section but not yet merged with its profile.</summary>
+public sealed record WrittenScenario(
+    YamlScalar NameAt, Place At, string Question, YamlScalar Profile, YamlMapping World,
+        IReadOnlyList<ulong> Seeds,
+    RunLength Length, ulong? WarmupViews, Place WarmupAt, IReadOnlyList<WrittenSet> Sets,
+    IReadOnlyList<Expectation> Expectations, IReadOnlyList<WrittenFault> Faults, IReadOnlyList<WrittenLiar> Liars)
+{
+    public required Place QuestionAt { get; init; }
+
+    /// <summary>The primary metrics, with source positions.</summary>
+    public required IReadOnlyList<YamlScalar> Decides { get; init; }
+
+    /// <summary>The primary metrics and equivalence margins.</summary>
+    public required Criteria Criteria { get; init; }
+
+    /// <summary>The <c>upgrade</c> YAML, parsed later with the grid's overrides; null if absent.</summary>
+    public YamlNode? Upgrade { get; init; }
+
+    /// <summary>The initial epoch state; null for the beginning of an epoch.</summary>
+    public WrittenState? State { get; init; }
+
+    /// <summary>Resolves the random outages against the profile; null for none.</summary>
+    public Func<Profile, WrittenOutage>? Outages { get; init; }
+
+    /// <summary>Uncertain assumptions in addition to the profile's.</summary>
+    public required IReadOnlyList<Assumption> Assumed { get; init; }
+
+    /// <summary>The validation rules to skip while searching an invalid file for further errors.</summary>
+    internal IReadOnlyList<string> Unchecked { get; init; } = [];
+
+    /// <inheritdoc cref="Scenario.CommaNotes"/>
+    internal IReadOnlyList<string> CommaNotes { get; init; } = [];
+
+    /// <summary>Constraints that disqualify sets.</summary>
+    public required IReadOnlyList<WrittenLimit> Limits { get; init; }
+
+    /// <summary>Conditions under which every set also runs, one at a time.</summary>
+    public required IReadOnlyList<OtherWorld> Conditions { get; init; }
+
+    /// <summary>The model variants under <c>challenge</c>, in which the comparison of the sets is repeated.</summary>
+    public required IReadOnlyList<YamlScalar> Challenge { get; init; }
+
+    /// <summary>Whether a permanent halt is an acceptable result; null if unspecified.</summary>
+    public required bool? MayHalt { get; init; }
+
+    /// <summary>Whether <c>seeds</c> is a single number, which may have been meant as a count.</summary>
+    public required bool HasBareSeed { get; init; }
+
+    /// <summary>The <c>tune</c> parameter search; null for none.</summary>
+    public WrittenTune? Tune { get; init; }
+
+    /// <summary>The <c>upgrade-study</c>; null if absent or already expanded.</summary>
+    internal WrittenStudy? Study { get; init; }
+
+    /// <summary>The conditions and assumption variants that override the study.</summary>
+    internal IEnumerable<OtherWorld> StudyOverrides =>
+        Conditions.Concat(Assumed.SelectMany(one => one.Instead)).Where(other => other.Study is not null);
+
+    /// <summary>
+    /// Whether to expand the <c>upgrade-study</c> as FlowSim 0.2.0 did, so that its stored runs can be opened.
+    /// </summary>
+    internal bool IsOfRelease020 { get; init; }
+
+    /// <summary>The profile, once each <see cref="RoleFlag"/> has become a key here or in it; null before.</summary>
+    internal Profile? ProfileWithFlags { get; init; }
+
+    /// <summary>The time compression already applied; null for none.</summary>
+    internal TimeCompression? Compression { get; init; }
+
+    /// <summary>The scenario's source YAML.</summary>
+    internal YamlMapping? Source { get; init; }
+
+    /// <summary>The expanded <c>upgrade-study</c> that produced this scenario; null without one.</summary>
+    internal ExpandedStudy? Expanded { get; init; }
+
+    internal IReadOnlyList<string> Tags { get; init; } = [];
+
+    /// <summary>The <c>set-config</c> of the sets that have none of their own.</summary>
+    internal IReadOnlyList<WrittenLiveChange> LiveChanges { get; init; } = [];
+
+    /// <inheritdoc cref="Scenario.ScriptWindow"/>
+    internal DivergenceWindow? ScriptWindow { get; init; }
+
+    public WrittenMap? Map { get; init; }
+
+    public WrittenGrid? Grid { get; init; }
+
+    /// <summary>The observation window for divergence; null to derive it from the planned upgrade.</summary>
+    public DivergenceWindow? DivergenceWindow { get; init; }
+}

@@ -1,0 +1,121 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Report.Plots;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Records;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>The folder of one scenario's reports.</summary>
+/// <remarks>Files are replaced atomically by renaming a temporary file. The result is already printed and the runs are
+/// cached, so a failed write only causes a warning and a failing exit code.</remarks>
+/// <param name="file">The name of the scenario file.</param>
+/// <param name="hasFigures">Whether plots are written.</param>
+public sealed class ReportFolder(string path, string file, string scenario, bool hasFigures)
+{
+    private readonly SortedDictionary<string, List<string>> failed = new(StringComparer.Ordinal);
+
+    /// <summary>The build that simulated the runs.</summary>
+    public string Program { get; init; } = Build.Name;
+
+    /// <summary>The time compression of the scenario; null for none.</summary>
+    internal TimeCompression? Compression { get; init; }
+
+    /// <summary>
+    /// The scenario results from which CSV rows get their caveats, such as bias from time compression.
+    /// </summary>
+    internal IReadOnlyList<ScenarioResult> Results { get; set; } = [];
+
+    /// <summary>
+    /// Data missing from runs that another build simulated. Each report notes the gaps that affect it.
+    /// </summary>
+    internal IReadOnlyList<NotStored> NotStored { get; init; } = [];
+
+    /// <summary>The CSV layouts that the scenario's format version guarantees.</summary>
+    internal CsvFiles Csv { get; init; } = CsvFiles.Today;
+
+    internal string Source => file;
+
+    /// <summary>A line for each reason why files could not be written.</summary>
+    public IEnumerable<string> Warnings => failed.Select(reason =>
+        $"{path}: not written: {string.Join(", ", reason.Value)} ({reason.Key})");
+
+    /// <summary>Whether a file could not be written.</summary>
+    public bool HasFailed { get; private set; }
+
+    public string PathOf(string name) => Path.Combine(path, name);
+
+    /// <summary>Writes a Markdown file of tables.</summary>
+    public void Page(string name, params IReadOnlyList<SummaryTable> tables) => Page(name, "", tables);
+
+    /// <summary>Writes Markdown paragraphs, and then tables.</summary>
+    internal void Page(string name, string head, IReadOnlyList<SummaryTable> tables) => Text(name, text =>
+    {
+        // If there are opening paragraphs, they already include the notes on missing data.
+        foreach (string gap in NotStoredText.Lines(head.Length == 0 ? text.NotStored : [])) text.Write($"{gap}\n\n");
+        text.Write(tables.Count == 0 && head.Length > 0 ? head.TrimEnd() + "\n" : head);
+        foreach (SummaryTable table in tables)
+        {
+            if (table != tables[0]) text.Write("\n");
+            table.WriteText(text);
+        }
+
+        text.Sign(scenario);
+    });
+
+    public void Text(string name, Action<ReportText> write) => Attempt(name, stream =>
+    {
+        using ReportText text = new(stream, file, Program)
+        {
+            Compression = Compression,
+            Results = Results,
+            NotStored = NotStoredText.In(NotStored, name),
+        };
+        write(text);
+    });
+
+    /// <summary>Deletes reports of earlier runs.</summary>
+    internal void Delete(params IReadOnlyList<string> names)
+    {
+        foreach (string name in names) File.Delete(PathOf(name));
+    }
+
+    internal void Bytes(string name, byte[] content) => Attempt(name, stream => stream.Write(content));
+
+    /// <summary>What the legends of plots add to the sets' names.</summary>
+    internal SetDescriptions? Descriptions { get; set; }
+
+    /// <summary>Draws a plot if plots were requested or the file already exists, so that no stale plot remains.
+    /// </summary>
+    public void Figure(string name, Func<Picture> figure)
+    {
+        if (!Draws(name)) return;
+        Picture drawn = figure() with { Descriptions = Descriptions };
+        Attempt(name + ".png", drawn.WritePng);
+        Attempt(name + ".svg", drawn.WriteSvg);
+    }
+
+    internal bool Draws(string name) =>
+        hasFigures || new[] { ".png", ".svg" }.Any(kind => File.Exists(Path.Combine(path, name + kind)));
+
+    /// <summary>
+    /// Writes a file or records why it failed, such as the drawing library's missing native dependencies.
+    /// </summary>
+    private void Attempt(string name, Action<Stream> write)
+    {
+        string target = Path.Combine(path, name);
+        try
+        {
+            NewFile.Replace(target, write);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or TypeInitializationException
+            or DllNotFoundException or EntryPointNotFoundException or BadImageFormatException)
+        {
+            HasFailed = true;
+            string reason = InputFile.Reason(e.GetBaseException(), target, name);
+            if (!failed.TryGetValue(reason, out List<string>? names)) failed.Add(reason, names = []);
+            names.Add(name);
+        }
+    }
+}

@@ -1,0 +1,139 @@
+using System.Buffers;
+using System.Collections;
+using System.Collections.Concurrent;
+using System.Diagnostics.CodeAnalysis;
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+using System.Security.Cryptography;
+using FlowSim.Faults;
+using FlowSim.HotStuff;
+using FlowSim.Specs;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Canonical serialization for hashing: equal texts imply equal objects.</summary>
+/// <remarks>Fields are found by reflection, so none can be forgotten. Each object is written with its type name and its
+/// fields in ordinal name order. A member at its default (null, zero, false or an empty list) is omitted, so a new
+/// optional input changes no existing text. The exceptions are the <see cref="ReleasedMembers"/> and types of other
+/// assemblies.</remarks>
+public static class CanonicalForm
+{
+    private static readonly ConcurrentDictionary<Type, Stored[]> StoredBy = new();
+
+    /// <summary>
+    /// Caches the hashes of distributions, which are slow to compute and shared by a scenario's runs.
+    /// </summary>
+    private static readonly ConditionalWeakTable<Quantiles, string> Hashes = [];
+
+    /// <summary>Serializes a value canonically, as UTF-8 JSON without white space.</summary>
+    public static byte[] Json(object value) => Json(value, ReleasedMembers.Fourth);
+
+    /// <summary>Serializes as a past release did.</summary>
+    /// <param name="released">The members that the release wrote even at their default.</param>
+    internal static byte[] Json(object value, IReadOnlySet<string> released)
+    {
+        ArrayBufferWriter<byte> buffer = new();
+        using (Utf8JsonWriter json = new(buffer)) Write(json, value, released);
+        return buffer.WrittenSpan.ToArray();
+    }
+
+    private static void Write(Utf8JsonWriter json, object? value, IReadOnlySet<string> released)
+    {
+        switch (value)
+        {
+            case null:
+                json.WriteNullValue();
+                break;
+            case long number:
+                json.WriteNumberValue(number);
+                break;
+            case IConvertible scalar:
+                json.WriteStringValue(scalar.ToString(CultureInfo.InvariantCulture));
+                break;
+            case Quantiles quantiles:
+                json.WriteStringValue(Hashes.GetValue(quantiles, HashOf));
+                break;
+            case NodeSet nodes:
+                json.WriteStringValue(string.Join(' ', nodes.Members.ToArray()));
+                break;
+            case IList list:
+                json.WriteStartArray();
+                foreach (object? item in list) Write(json, item, released);
+                json.WriteEndArray();
+                break;
+            default:
+                WriteObject(json, value, released);
+                break;
+        }
+    }
+
+    private static void WriteObject(Utf8JsonWriter json, object value, IReadOnlySet<string> released)
+    {
+        Type type = value.GetType();
+        json.WriteStartObject();
+        json.WriteString("type", type.Name);
+        foreach (Stored stored in StoredBy.GetOrAdd(type, StoredIn))
+        {
+            object? inner = stored.Field.GetValue(value);
+            if (stored.Member is { } member && !released.Contains(member) && IsDefault(stored.Field, inner)) continue;
+            json.WritePropertyName(stored.Name);
+            Write(json, inner, released);
+        }
+
+        json.WriteEndObject();
+    }
+
+    /// <summary>Whether a field has its default value. For nullable types, zero is not the default.</summary>
+    private static bool IsDefault(FieldInfo field, object? value) => value switch
+    {
+        null or IList { Count: 0 } => true,
+        _ when !field.FieldType.IsValueType || Nullable.GetUnderlyingType(field.FieldType) is not null => false,
+        IConvertible scalar => scalar.ToDouble(CultureInfo.InvariantCulture) == 0,
+        _ => StoredBy.GetOrAdd(value.GetType(), StoredIn)
+            .All(part => IsDefault(part.Field, part.Field.GetValue(value))),
+    };
+
+    /// <summary>The instance fields of a type, including inherited ones.</summary>
+    /// <exception cref="NotSupportedException">A foreign type, whose relevant fields are unknown.</exception>
+    [UnconditionalSuppressMessage("Trimming", "IL2070", Justification = "fields.xml keeps them, and no others pass")]
+    private static Stored[] StoredIn(Type type)
+    {
+        Assembly simulator = typeof(RunSpec).Assembly;
+        // Allow subclasses, such as custom strategies, that users compile into their own programs.
+        bool isAdded = type.BaseType?.Assembly == simulator && type.Assembly != typeof(RunId).Assembly;
+        if (type.Assembly != simulator && type.DeclaringType != typeof(RunId) && !isAdded)
+            throw new NotSupportedException($"what decides a run cannot store a {type}");
+        List<Stored> stored = [];
+        for (Type? level = type; level is not null; level = level.BaseType)
+        {
+            foreach (FieldInfo field in level.GetFields(BindingFlags.Instance | BindingFlags.DeclaredOnly
+                | BindingFlags.Public | BindingFlags.NonPublic))
+            {
+                // A user's rule is identified by the hash of its code, not by its factory.
+                if (level == typeof(UserRule) && NameOf(field) is nameof(UserRule.Create)) continue;
+                stored.Add(new Stored(NameOf(field), field,
+                    level.Assembly == simulator ? $"{ReleasedMembers.NameOf(level)}.{NameOf(field)}" : null));
+            }
+        }
+
+        stored.Sort((a, b) => string.CompareOrdinal(a.Name, b.Name));
+        return [.. stored];
+    }
+
+    /// <summary>The source name of a field; a property's backing field is called &lt;Name&gt;k__BackingField.</summary>
+    private static string NameOf(FieldInfo field) =>
+        field.Name[0] == '<' ? field.Name[1..field.Name.IndexOf('>')] : field.Name;
+
+    /// <summary>Hashes a distribution's quantile table, which determines its samples.</summary>
+    private static string HashOf(Quantiles quantiles)
+    {
+        using IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        hash.AppendData(MemoryMarshal.AsBytes(quantiles.Body));
+        hash.AppendData(MemoryMarshal.AsBytes(quantiles.Tail));
+        return Convert.ToHexStringLower(hash.GetHashAndReset());
+    }
+
+    /// <summary>A field with its source name and, for the simulator's types, its <c>Type.Member</c> name.</summary>
+    private readonly record struct Stored(string Name, FieldInfo Field, string? Member);
+}

@@ -1,0 +1,92 @@
+using System.Text.Json.Nodes;
+
+namespace FlowSim.Scenarios.Reading;
+
+/// <summary>A list of items of one shape.</summary>
+public sealed class ListShape<T>(string expected, Shape<T> item, int least, int most = int.MaxValue)
+    : Shape<IReadOnlyList<T>>
+{
+    public override string Expected => expected;
+
+    public override IReadOnlyList<Shape> Inner => [item];
+
+    internal override IEnumerable<Shape> Forms => [];
+
+    internal override Shape ListForm => this;
+
+    public override bool TakesNothing => least == 0;
+
+    internal override IReadOnlyList<YamlNode> ItemsOf(YamlNode node) =>
+        (node as YamlList)?.Items ?? (Takes(node) ? Items(node) : []);
+
+    public override JsonObject Schema(bool isPartial)
+    {
+        JsonObject schema = new()
+        {
+            ["type"] = "array",
+            ["items"] = item.Schema(isPartial: false),
+            ["minItems"] = least,
+        };
+        if (most != int.MaxValue) schema["maxItems"] = most;
+        return schema;
+    }
+
+    public override IReadOnlyList<T> Read(YamlNode node) => Items(node).Select(item.Read).ToList();
+
+    /// <summary>Validates a list. An invalid item is reported before a too-short list.</summary>
+    public override void Check(YamlNode node)
+    {
+        if (node.Each.Count <= most && node is YamlList)
+        {
+            foreach (YamlNode inner in node.Each) item.Check(inner);
+        }
+
+        Items(node);
+    }
+
+    /// <summary>The items' errors. Configuration layers replace whole lists, so an item is always complete.</summary>
+    internal override IEnumerable<ScenarioException> MistakesInside(YamlNode node, bool isComplete) =>
+        node is YamlList list && list.Items.Count <= most
+            ? list.Items.SelectMany(inner => item.Mistakes(inner, isComplete: true))
+            : [];
+
+    /// <summary>Suggests lists for a single item, or for comma-separated items, written without brackets.</summary>
+    protected override IEnumerable<YamlNode> Guesses(YamlNode node) => node switch
+    {
+        YamlList or YamlScalar { SaysNothing: true } => [],
+        YamlScalar { Text: var text } scalar when text.Contains(',') =>
+        [
+            new YamlList(node.At, [node]),
+            new YamlList(node.At, [.. text.Split(',', StringSplitOptions.TrimEntries)
+                .Select(part => scalar with { Text = part })]),
+        ],
+        YamlMapping { Entries: { Count: > 0 } entries }
+            when entries.All(entry => entry.Value is YamlMapping or YamlScalar { SaysNothing: true }) =>
+            [new YamlList(node.At, [.. entries.Select(Named)]), new YamlList(node.At, [node])],
+        _ => [new YamlList(node.At, [node])],
+    };
+
+    /// <summary>Converts a named entry to a mapping with a <c>name</c> key.</summary>
+    private static YamlMapping Named(YamlEntry entry) => new(entry.Key.At,
+        [new YamlEntry(entry.Key with { Text = "name" }, entry.Key), .. (entry.Value as YamlMapping)?.Entries ?? []]);
+
+    /// <summary>A list's items. Brackets are optional around one item, or around comma-separated words.</summary>
+    private IReadOnlyList<YamlNode> Items(YamlNode node)
+    {
+        IReadOnlyList<YamlNode> items = node.Each;
+        if (node is not YamlList)
+        {
+            YamlNode[] guesses = [.. Guesses(node)];
+            YamlNode[] meant = [.. guesses.Where(guess => guess.Each.Count >= least && guess.Each.All(item.Takes))];
+            // If a single mapping is invalid, report its own error rather than "expected a list".
+            if (meant.Length == 0 && node is YamlMapping && guesses.Length == 1) item.Check(node);
+            items = meant is [var only] ? only.Each : throw Unexpected(node);
+        }
+
+        if (items.Count < least) throw Unexpected(node);
+        return items.Count <= most
+            ? items
+            : throw node.At.Error(FormattableString.Invariant(
+                $"this list has {items.Count} entries; at most {most} are allowed"));
+    }
+}

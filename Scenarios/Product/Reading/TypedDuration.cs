@@ -1,0 +1,92 @@
+using System.Text;
+using System.Text.RegularExpressions;
+
+namespace FlowSim.Scenarios.Reading;
+
+/// <summary>Lenient duration parser: accepts Go's syntax, and <c>2.5 seconds</c>, <c>2,5s</c>, <c>1 h 30 min</c>,
+/// <c>00:00:02.5</c>, <c>PT2.5S</c>.</summary>
+public static class TypedDuration
+{
+    private static readonly Regex Go = new(GoDuration.Pattern);
+    private static readonly Regex Part = new($@"\G({Numeral.Pattern}) *([A-Za-zµμ]+)(?: +and +|[, ]*)");
+    private static readonly Regex Clock = new(@"^([0-9]+):([0-5][0-9])(?::([0-5][0-9](?:\.[0-9]+)?))?\z");
+    private static readonly Regex Iso = new(@"^PT(?=[0-9])([0-9.]+H)?([0-9.]+M)?([0-9.]+S)?\z");
+
+    /// <summary>Each unit as a multiple of one of Go's, with its names.</summary>
+    private static readonly (string Unit, int Times, string[] Names)[] Units =
+    [
+        ("ns", 1, ["ns", "nanosecond", "nanoseconds"]),
+        ("us", 1, ["us", "µs", "μs", "microsecond", "microseconds"]),
+        ("ms", 1, ["ms", "msec", "msecs", "millis", "millisecond", "milliseconds"]),
+        ("s", 1, ["s", "sec", "secs", "second", "seconds"]),
+        ("m", 1, ["m", "min", "mins", "minute", "minutes"]),
+        ("h", 1, ["h", "hr", "hrs", "hour", "hours"]),
+        ("h", 24, ["d", "day", "days"]),
+        ("h", 7 * 24, ["w", "week", "weeks"]),
+    ];
+
+    internal static IEnumerable<string> UnitNames => Units.SelectMany(unit => unit.Names);
+
+    /// <exception cref="FormatException">The text is invalid or ambiguous.</exception>
+    public static SimDuration Parse(string text)
+    {
+        string typed = Keyboard.Typed(text);
+        if (Go.IsMatch(typed)) return GoDuration.Parse(typed);
+        if (Iso.IsMatch(typed)) return GoDuration.Parse(typed[2..].ToLowerInvariant());
+        if (Clock.Match(typed) is { Success: true, Groups: var clock })
+            return clock[3].Success
+                ? GoDuration.Parse($"{clock[1]}h{clock[2]}m{clock[3]}s")
+                : throw new FormatException(
+                    $"'{text}' is ambiguous: {clock[1]}h{clock[2]}m or {clock[1]}m{clock[2]}s; write one of them");
+        StringBuilder parts = new(typed.StartsWith('-') ? "-" : "");
+        int read = typed.Length > 0 && typed[0] is '-' or '+' ? 1 : 0;
+        while (read < typed.Length && Part.Match(typed, read) is { Success: true } part)
+        {
+            (string unit, int times) = Unit(part.Groups[2].Value);
+            string number = Numeral.Plain(part.Groups[1].Value)
+                ?? throw new FormatException($"'{part.Groups[1]}' in '{text}' is not a number");
+            if (DaysIn(unit) is { } days)
+                throw new FormatException($"'{text}' has no fixed length; write it in days, such as " + (
+                    decimal.TryParse(number, CultureInfo.InvariantCulture, out decimal count) && count < 1_000
+                        ? FormattableString.Invariant($"{count * days:0.##}d")
+                        : "30d"));
+            if (times > 1 && number.Length < 10)
+            {
+                decimal many = decimal.Parse(number, NumberStyles.Float, CultureInfo.InvariantCulture);
+                number = (many * times).ToString(CultureInfo.InvariantCulture);
+            }
+
+            parts.Append(number).Append(unit);
+            read += part.Length;
+        }
+
+        if (parts.Length > 1 && Numeral.IsPlain(typed[read..])) throw GoDuration.NoUnit(typed);
+        return GoDuration.Parse(read == typed.Length ? parts.ToString() : typed);
+    }
+
+    /// <summary>Parses a duration that is seconds to days long, so that no error suggests milliseconds.</summary>
+    internal static SimDuration ParseLong(string text) =>
+        Numeral.Plain(text)?.AsSpan().ContainsAnyInRange('1', '9') is true
+            ? throw new FormatException($"'{text}' has no unit; write {text}s, {text}m, {text}h or {text}d")
+            : Parse(text);
+
+    /// <summary>The terms that a duration adds up, each with the length of its unit.</summary>
+    /// <exception cref="FormatException">A term has no unit of time.</exception>
+    internal static (string Text, SimDuration Unit)[] Terms(string text) => [.. Part.Matches(Keyboard.Typed(text))
+        .Select(part => ($"{part.Groups[1]}{part.Groups[2]}", Parse($"1{part.Groups[2]}")))];
+
+    /// <summary>The usual number of days in a month or a year; null for any other unit.</summary>
+    private static int? DaysIn(string name) => name.ToLowerInvariant() switch
+    {
+        "mo" or "mon" or "month" or "months" => 30,
+        "y" or "yr" or "yrs" or "year" or "years" => 365,
+        _ => null,
+    };
+
+    /// <summary>
+    /// Converts a unit name to Go's unit and a multiplier. A capital M may mean months, so it is not converted.
+    /// </summary>
+    private static (string Unit, int Times) Unit(string name) =>
+        Units.Where(one => name is not "M" && one.Names.Contains(name.ToLowerInvariant()))
+            .Select(one => (one.Unit, one.Times)).FirstOrDefault((name, 1));
+}

@@ -1,0 +1,99 @@
+using System.Text.RegularExpressions;
+
+namespace FlowSim.Scenarios.Reading;
+
+/// <summary>Explains common YAML syntax errors, for which the parser only reports the unexpected token.</summary>
+public static class YamlMistake
+{
+    private const string Key = @"^\s*(?:- +)*[\w-]+";
+
+    /// <summary>Patterns of lines that break parsing, with advice.</summary>
+    private static readonly (Regex Line, string Advice)[] Causes =
+    [
+        (new(@"^ *[^\S ]"), "this line is indented with a non-breaking space; use ordinary spaces"),
+        (new($@"{Key}:[^\S ]"), "a non-breaking space follows this colon; use an ordinary space"),
+        (new(@"^\s*```"), "this ``` line is a Markdown code fence; remove it"),
+        (new(@"^\s*-[\w]+:"), "write a space after the - that starts a list entry"),
+        (new($@"{Key}:[^\s/:][^:]*$"), "write a space after the colon"),
+        (new($@"{Key}: +'(?:[^']|'')*'(?!\s*(?:#|$))"),
+            "an apostrophe ends this quoted string early; use double quotes, or write the apostrophe twice"),
+        (new($@"{Key}: +""(?:[^""\\]|\\.)*""(?!\s*(?:#|$))"),
+            "text follows the closing quote; put the whole value in single quotes"),
+        (new($@"{Key}: +[^\s'""\[{{|>#&*!][^#]*:(?:\s|$)"), "put the text in quotes, as it contains a colon"),
+        (new($@"{Key}: +[@`%&*!]"), "put the text in quotes, as its first character has a special meaning in YAML"),
+        (new($@"{Key}: +'[^']*$"), "the quote that opens this text is not closed on its line"),
+        (new($@"{Key}: +""[^""]*$"), "the quote that opens this text is not closed on its line"),
+    ];
+
+    /// <summary>The likely cause of a parse failure, at its line; null if unknown.</summary>
+    /// <param name="until">The 1-based line where parsing failed.</param>
+    public static ScenarioException? In(InputFile input, int until)
+    {
+        string[] lines = input.Text.ReplaceLineEndings("\n").Split('\n');
+        // Search for a tab first: the parser reports only the start of the block that contains it.
+        int tab = Array.FindIndex(lines, line => line.AsSpan().TrimStart(' ') is ['\t', ..]);
+        if (tab >= 0)
+            return new Place(input.Name, tab + 1, lines[tab].Length - lines[tab].TrimStart(' ').Length + 1).Error(
+                "this line is indented with a tab; YAML requires spaces");
+        for (int i = Math.Min(until, lines.Length) - 1; i >= 0 && i >= until - 3; i--)
+        {
+            foreach ((Regex line, string advice) in Causes)
+            {
+                if (lines[i].Length < 1_000 && line.Match(lines[i]) is { Success: true } found)
+                    return new Place(input.Name, i + 1, ColumnOf(lines[i], found)).Error(advice);
+            }
+
+            if (i > 0 && Regex.IsMatch(lines[i], $"{Key}:(?:\\s|$)") && Regex.IsMatch(lines[i - 1], $@"{Key}: +\w")
+                && IndentOf(lines[i]) > IndentOf(lines[i - 1]))
+                return new Place(input.Name, i + 1, IndentOf(lines[i]) + 1).Error("this line is indented further than "
+                    + "the key above it; align the two, or put the text in quotes if it continues here");
+        }
+
+        return null;
+    }
+
+    /// <summary>A warning if YAML truncated an unquoted text at a # that is probably not a comment.</summary>
+    public static IEnumerable<string> CutAt(InputFile input, Place text)
+    {
+        if (text.File != input.Name) yield break;
+        Match cut = Regex.Match(LineOf(input, text), @"^[^'""].* (#[^\s#].*)\z");
+        if (cut.Success)
+            yield return $"{text}: YAML treats '{cut.Groups[1]}' as a comment and drops it from this text; put the "
+                + "text in quotes";
+    }
+
+    /// <summary>The rest of the line from a position.</summary>
+    private static string LineOf(InputFile input, Place from)
+    {
+        string line = input.Text.ReplaceLineEndings("\n").Split('\n').ElementAtOrDefault(from.Line - 1) ?? "";
+        return line[Math.Min(line.Length, from.Column - 1)..];
+    }
+
+    /// <summary>
+    /// The decimal number that two list items may stand for, such as 1.2 for <c>[1,2]</c>; otherwise null.
+    /// </summary>
+    public static string? OneNumberAt(InputFile input, (string File, int Line, int Column)? at) =>
+        PairAt(input, at) is var (whole, decimals) ? $"{whole}.{decimals}" : null;
+
+    /// <summary>
+    /// The two list items at a position, if they may be one number with a decimal comma; otherwise null.
+    /// </summary>
+    internal static (string Whole, string Decimals)? PairAt(InputFile input, (string File, int Line, int Column)? at)
+    {
+        if (at is not { } place || place.File != input.Name) return null;
+        string line = LineOf(input, new Place(place.File, place.Line, 1));
+        MatchCollection pairs =
+            Regex.Matches(line, @"(?<=[\[ ,])((?:[-+]|[0-9][^\s,]*\.\.)?[0-9]+),([0-9][^\s,\]]*)");
+        // An error about a list's length points at its opening bracket, so step to the first item.
+        int column = place.Column + (pairs.Count > 1 && line.ElementAtOrDefault(place.Column - 1) is '[' ? 1 : 0);
+        Match match = pairs.FirstOrDefault(pair => pair.Index < column && column <= pair.Index + pair.Length)
+            ?? Match.Empty;
+        return match.Success ? (match.Groups[1].Value, match.Groups[2].Value) : null;
+    }
+
+    /// <summary>The indentation of a key, including list hyphens.</summary>
+    private static int IndentOf(string line) => Regex.Match(line, @"^\s*(?:- +)*").Length;
+
+    private static int ColumnOf(string line, Match found) =>
+        Regex.Match(line, @"^ *").Length is var indent && indent < found.Length ? indent + 1 : 1;
+}

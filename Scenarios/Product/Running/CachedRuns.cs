@@ -1,0 +1,32 @@
+using System.Threading;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Records;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>Simulates in worker processes, and caches the runs in the results folder.</summary>
+internal sealed class CachedRuns(RecordStore store, RunOptions options, Progress? progress = null) : IRunSource
+{
+    /// <summary>CPU time of the worker processes.</summary>
+    public TimeSpan CpuBeside { get; private set; }
+
+    /// <inheritdoc cref="Execution.Between"/>
+    public Action? Between { get; init; }
+
+    public RunRecord? Find(PlannedRun run) => store.Find(run);
+
+    public void Simulate(
+        ScenarioFile file, IReadOnlyList<PlannedRun> runs, Action<FinishedRun> finished, CancellationToken cancel)
+    {
+        Execution execution = new(store, file, options.Workers, options.IsFresh, options.IsWatched, options.Engine)
+        {
+            Between = Between,
+        };
+        execution.Run(runs, done =>
+        {
+            finished(done);
+            progress?.Finished(done);
+        }, share => progress?.Within(share), cancel);
+        CpuBeside += execution.CpuBeside;
+    }
+}

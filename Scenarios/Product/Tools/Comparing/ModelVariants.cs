@@ -1,0 +1,177 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Records;
+using static System.StringComparison;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>The model variants obtained by varying a scenario's assumptions.</summary>
+internal sealed class ModelVariants
+{
+    private readonly List<(string Name, string Assumption, string Instead)> worlds = [];
+    private readonly List<CombinedVariant> combined = [];
+
+    /// <summary>Varies one assumption at a time, dropping variants whose runs equal the base case's.</summary>
+    public ModelVariants(
+        ScenarioFile file, Scenario scenario, params IEnumerable<(string Name, string Assumption, string Instead)> more)
+    {
+        worlds.AddRange(Of(scenario.Assumed).Concat(more));
+        Unfit = [.. Of(scenario.Assumed.Where(one => InputFile.IsBuiltIn(one.Name.At.File)))
+            .Select(world => world.Name).Where(world => !Fits(file, scenario, world))];
+        worlds.RemoveAll(world => Unfit.Contains(world.Name));
+        ScenarioFile varied = file.With(scenario, Names);
+        ILookup<string, string> runs = Plan.Of(varied).ToLookup(run => run.Scenario.Name, run => run.Id);
+        bool IsSame(string world) => runs[OtherWorlds.NameIn(scenario.Name, world)].SequenceEqual(runs[scenario.Name]);
+        NotVaried = [.. worlds.GroupBy(world => world.Assumption, world => world.Name)
+            .Where(variants => variants.All(IsSame)).Select(variants => variants.Key), .. Unfit];
+        // A variant that the sets cancel needs no runs, but must be reported as not tested.
+        worlds.RemoveAll(world => IsSame(world.Name) && !varied.Scenarios.Any(one =>
+            one.Cancelled.Count > 0 && one.Name.Equals(OtherWorlds.NameIn(scenario.Name, world.Name), Ordinal)));
+    }
+
+    /// <summary>
+    /// The model variants for a scenario's assumptions, and for those upgrade-study inputs that need simulation.
+    /// </summary>
+    public static ModelVariants Of(ScenarioFile file, Scenario scenario, InputSensitivity? inputs)
+    {
+        if (inputs is null) return new ModelVariants(file, scenario);
+        try
+        {
+            ModelVariants all = new(file, scenario, inputs.Simulated);
+            all.NotVaried = [.. all.NotVaried, .. inputs.Unused];
+            all.Inputs = inputs.Result with
+            {
+                Simulated = [.. inputs.Result.Simulated.Intersect(all.Names)],
+            };
+            return all;
+        }
+        catch (ScenarioException wrong) when (inputs.Simulated.Count > 0)
+        {
+            // Varying the inputs can exceed the file's run limit; report them as skipped.
+            return new ModelVariants(file, scenario)
+            {
+                Inputs = inputs.Result with
+                {
+                    Simulated = [],
+                    Skipped = [.. inputs.Result.Skipped,
+                        .. inputs.Result.Simulated.Select(name => new SkippedVariant(name, wrong.Problem))],
+                },
+            };
+        }
+    }
+
+    /// <summary>
+    /// Whether a built-in profile's variant applies to a scenario and its conditions. A share of a small network may be
+    /// less than one node, for example, and the user cannot edit the profile.
+    /// </summary>
+    private static bool Fits(ScenarioFile file, Scenario scenario, string world)
+    {
+        WrittenScenario text = ScenarioFormat.Section.Read(LoneScenario.Of(file.Files.Root, scenario));
+        try
+        {
+            foreach (string name in text.Conditions.Where(one => one.World.Entries.Count > 0)
+                .Select(one => $"{one.Name.Text},{world}").Prepend(world))
+                ScenarioFile.Resolve(text with { Seeds = [scenario.Seeds[0]] }, scenario.Format, file.Files, name);
+            return true;
+        }
+        catch (ScenarioException wrong)
+        {
+            // An error in the user's own file is reported when the variant is planned.
+            return wrong.At is not var (name, _, _) || !InputFile.IsBuiltIn(name);
+        }
+    }
+
+    /// <summary>A variant for each alternative of each assumption.</summary>
+    public static IEnumerable<(string Name, string Assumption, string Instead)> Of(IEnumerable<Assumption> assumed) =>
+        from one in assumed
+        from other in one.Instead
+        select (OtherWorlds.NameOf((one.Name.Text, other.Name.Text)), one.Name.Text, other.Name.Text);
+
+    /// <summary>Prints the number and estimated duration of the uncached runs, variants included.</summary>
+    public static void TellCost(PlannedRun[] runs, Batch batch, RunOptions options, TextWriter output)
+    {
+        RecordStore known = RecordStore.In(options.Out, _ => { });
+        PlannedRun[] missing = [.. runs.Concat(batch.VariantRuns(runs)).Where(run => !known.Has(run.Id))];
+        if (missing.Length == 0) return;
+        output.Write($"{runs[0].Scenario.Name}: {Words.Count(missing.Length, "run")} to simulate, "
+            + $"{LikelyTime.Text(missing, options.Workers)}\n");
+    }
+
+    /// <summary>Validates all selected scenarios, then varies each in turn.</summary>
+    /// <returns>The most severe exit code.</returns>
+    public static int ForEach(RunOptions options, Action<Scenario> check, Func<ScenarioFile, Scenario, int> vary)
+    {
+        var file = ScenarioFile.Load(options.File, new Selection(null, null, null) { Seeds = options.Selection.Seeds });
+        Scenario[] scenarios = [.. options.Selection.Of(Plan.Of(file)).Select(run => run.Scenario).Distinct()];
+        if (Array.Find(scenarios, one => !one.ComparesSets) is { } cells)
+            throw new ScenarioException($"scenario {cells.Name} is a {cells.CellKind}, which has no single answer; "
+                + (cells.Strata is null ? "choose another with --scenario" : "remove 'rare-cause' to vary its inputs"));
+        Array.ForEach(scenarios, scenario => CommitteeFormat.RefuseFor("A test of the assumptions", scenario));
+        Array.ForEach(scenarios, scenario => SweepRules.RefuseFor("a test of the assumptions", scenario));
+        Array.ForEach(scenarios, check);
+        return scenarios.Aggregate(ExitCode.Ok, (code, scenario) =>
+            code > ExitCode.ExpectationMissed ? code : Math.Max(code, vary(file, scenario)));
+    }
+
+    public IEnumerable<string> Names => worlds.Select(world => world.Name);
+
+    /// <summary>
+    /// The assumptions that could not be varied, for instance because the scenario sets their values itself.
+    /// </summary>
+    public IReadOnlyList<string> NotVaried { get; private set; }
+
+    /// <summary>Those of <see cref="NotVaried"/> that do not fit the network.</summary>
+    internal IReadOnlyList<string> Unfit { get; }
+
+    /// <summary>How an upgrade study's inputs are varied; null if they are not.</summary>
+    public VariedInputs? Inputs { get; private set; }
+
+    /// <summary>
+    /// Whether a model variant changes an upgrade-study input that is not listed under the scenario's <c>assumed</c>
+    /// key.
+    /// </summary>
+    public bool IsOfInput(string? world) => world?.Split(',').Intersect(Inputs?.Simulated ?? []).Any() == true;
+
+    /// <summary>
+    /// Drops the variants of study inputs not listed under <c>assumed</c>, which must not affect the exit code.
+    /// </summary>
+    public SensitivityStudy Listed(SensitivityStudy study) => study with
+    {
+        Answers = [.. study.Answers.Select(answer =>
+            answer with { Others = [.. answer.Others.Where(other => !IsOfInput(other.Name))] })],
+    };
+
+    /// <summary>The variants that change several assumptions at once.</summary>
+    public IReadOnlyList<CombinedVariant> Combined => combined;
+
+    /// <summary>
+    /// For each result, adds a variant that combines all assumption changes that lower it, and another for those that
+    /// raise it.
+    /// </summary>
+    public void AddExtremes(SensitivityStudy study)
+    {
+        foreach (VariedAnswer answer in study.Answers)
+        {
+            string of = study.Answers.Count == 1 ? "" : $" {answer.Question.Metric.Name} of {answer.Question.Text}";
+            foreach ((string end, IReadOnlyList<AnswerThere> otherwise) in answer.Extremes)
+            {
+                string name = OtherWorlds.NameOf(otherwise.Select(world => (world.Assumption, world.Instead)));
+                if (Names.Contains(name)) continue;
+                worlds.Add((name, VariedAnswer.Together, end + of));
+                combined.Add(new CombinedVariant(end + of, name.Split(',')));
+            }
+        }
+    }
+
+    /// <summary>Builds the sensitivity study from the runs of all variants.</summary>
+    public SensitivityStudy StudyOf(OnRecord made) => SensitivityStudy.Of(made.Comparable,
+    [
+        .. from world in worlds
+           from other in made.Others
+           where other.Scenario.World == world.Name
+           select new OtherRuns(world.Assumption, world.Instead, other.Comparable),
+    ], made.Scenario.Criteria);
+}

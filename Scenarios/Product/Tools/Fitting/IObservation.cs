@@ -1,0 +1,24 @@
+namespace FlowSim.Scenarios.Fitting;
+
+/// <summary>A measurement that candidate models can be compared with.</summary>
+internal interface IObservation
+{
+    /// <summary>The names of the measurement's statistics.</summary>
+    IReadOnlyList<string> Names { get; }
+
+    /// <summary>The measured statistics.</summary>
+    double[] Measured { get; }
+
+    /// <summary>Whether the comparison needs simulated runs.</summary>
+    bool NeedsRuns { get; }
+
+    /// <summary>The measurement's statistics as a candidate model predicts them.</summary>
+    double[] Of(Candidate choice);
+
+    /// <summary>
+    /// The covariance of the difference between measured and predicted statistics, from sampling and model error.
+    /// </summary>
+    /// <param name="choices">All candidate models.</param>
+    /// <param name="held">The base model.</param>
+    Covariance ScatterOf(IReadOnlyList<Candidate> choices, Candidate held);
+}

@@ -1,0 +1,93 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using FlowSim.Analysis.Report;
+using FlowSim.Oracles;
+using FlowSim.Scenarios.Records;
+
+namespace FlowSim.Scenarios.Replaying;
+
+/// <summary>A run's block headers, in the format that real access nodes return.</summary>
+/// <remarks>A header's timestamp is the leader's local clock when it built the block, not when the controller published
+/// it. Nodes accept only timestamps 1 ms to 90 s after the parent's, so the leader clamps its reading to that range.
+/// </remarks>
+/// <param name="directory">The run's nodes.</param>
+public sealed class HeaderLog(NodeDirectory directory) : IProbe
+{
+    private static readonly SimDuration Youngest = SimDuration.FromMilliseconds(1);
+    private static readonly SimDuration Oldest = SimDuration.FromSeconds(90);
+
+    /// <summary>The calendar date of simulated time zero.</summary>
+    private static readonly DateTime Beginning = new(2026, 1, 1, 0, 0, 0, DateTimeKind.Utc);
+
+    private readonly Clocks clocks = new(directory.Spec.NodeFaults);
+    private readonly Dictionary<BlockId, SimTime> made = [];
+    private readonly List<(Block Block, SimTime Made)> final = [];
+
+    /// <summary>The number of blocks finalized so far.</summary>
+    public int Count => final.Count;
+
+    public void On(in TraceEvent entry)
+    {
+        if (entry.Notice is Notice.Published published) made.TryAdd(published.Block.Id, published.Ready);
+        // Nodes finalize in order and agree, so a block is new exactly when it is higher than all before.
+        if (entry.Notice is Notice.Finalized { Block: var block } && made.TryGetValue(block.Id, out SimTime at)
+            && (final.Count == 0 || block.Height > final[^1].Block.Height))
+            final.Add((block, Written(block.Proposer, at)));
+    }
+
+    /// <summary>Writes CSV with views and leaders, or the REST API's JSON with only heights and times.</summary>
+    public void Write(string path) => NewFile.Replace(path, stream =>
+    {
+        using StreamWriter text = new(stream, new UTF8Encoding(false), leaveOpen: true);
+        if (IsCsv(path)) WriteCsv(text);
+        else WriteJson(text);
+    });
+
+    /// <summary>Rejects a path that ends in neither .csv nor .json.</summary>
+    /// <exception cref="ScenarioException">The extension is unsupported.</exception>
+    public static void RefuseEnding(string path)
+    {
+        if (!IsCsv(path) && !path.EndsWith(".json", StringComparison.OrdinalIgnoreCase))
+            throw new ScenarioException($"--headers: '{path}' must end in .csv, for heights, times, views and leaders, "
+                + "or in .json, for heights and times in the format of the REST API");
+    }
+
+    /// <summary>
+    /// Whether <see cref="Write"/> wrote a file, judging by its first header: height 1, on the simulated date.
+    /// </summary>
+    internal static bool IsSimulated(string path) => File.ReadLines(path).Skip(1).FirstOrDefault() is { } first
+        && Regex.IsMatch(first, """^(1,|\{"header":\{"height":"1","timestamp":")(2026-01-01T00|2025-12-31T23):""");
+
+    private SimTime Written(NodeId leader, SimTime at)
+    {
+        SimTime read = at + clocks.OffsetOf(leader.Index, at);
+        return final is [.., (_, var parent)]
+            ? SimTime.Min(SimTime.Max(read, parent + Youngest), parent + Oldest)
+            : read;
+    }
+
+    private static bool IsCsv(string path) => path.EndsWith(".csv", StringComparison.OrdinalIgnoreCase);
+
+    private void WriteCsv(StreamWriter text)
+    {
+        text.Write("height,timestamp,view,proposer\n");
+        foreach ((Block block, SimTime at) in final)
+            text.Write(FormattableString.Invariant(
+                $"{block.Height.Value},{Date(at)},{block.View.Value},")
+                + $"{Quote.Csv(directory.NameOf(block.Proposer))}\n");
+    }
+
+    private void WriteJson(StreamWriter text)
+    {
+        text.Write('[');
+        for (int i = 0; i < final.Count; i++)
+            text.Write(FormattableString.Invariant($"{(i == 0 ? "" : ",")}\n{{\"header\":{{\"height\":\"")
+                + FormattableString.Invariant($"{final[i].Block.Height.Value}\",\"timestamp\":\"")
+                + $"{Date(final[i].Made)}\"}}}}");
+        text.Write("\n]\n");
+    }
+
+    /// <summary>Formats a timestamp in whole milliseconds, as Flow's headers have.</summary>
+    private static string Date(SimTime at) => Beginning.AddMilliseconds(at.Nanoseconds / 1_000_000)
+        .ToString("yyyy-MM-dd'T'HH:mm:ss.fff'Z'", CultureInfo.InvariantCulture);
+}

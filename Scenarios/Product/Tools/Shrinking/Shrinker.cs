@@ -1,0 +1,93 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Shrinking;
+
+/// <summary>Minimizes a failing run while preserving its failure.</summary>
+/// <remarks><para>Phase one keeps the scenario's size and removes every fault or setting that the failure does not
+/// need; the rest are its causes. Phase two shrinks the scenario. A small scenario may fail for unrelated reasons, so a
+/// step is accepted only if removing any cause still removes the failure.</para> <para>Invariant violations skip that
+/// test: an invariant holds at any size, so every violation shows the same bug.</para></remarks>
+/// <param name="laboratory">Simulates the candidates.</param>
+/// <param name="first">The original failing run.</param>
+/// <param name="progressed">Called with each smaller run.</param>
+public sealed class Shrinker(Laboratory laboratory, Attempt first, Action<Attempt> progressed)
+{
+    /// <summary>
+    /// The event budget when a possible cause is removed, as a multiple of the original run's events. It exceeds 1
+    /// because a live chain has more events than a halted one.
+    /// </summary>
+    private const long MostTimesDearer = 4;
+
+    /// <summary>The minimum event budget for size reductions; smaller runs take negligible time.</summary>
+    private const long Moment = 20_000;
+
+    private SameFailureTest likeness = new(first);
+    private readonly bool isBroken = first.Symptom is Symptom.Broke;
+    private readonly long patience = MostTimesDearer * first.Ending.Events;
+    private readonly HashSet<string> tried = new() { first.Text };
+
+    /// <summary>The smallest run so far.</summary>
+    public Attempt Best { get; private set; } = first;
+
+    /// <summary>Applies all reductions until none succeeds.</summary>
+    /// <exception cref="OperationCanceledException">Cancelled; the best so far stays.</exception>
+    public void Shrink()
+    {
+        if (!TryTake(Reductions.Calm(Best.Scenario), likeness.Has, patience))
+        {
+            foreach (YamlMapping scripted in likeness.Cause?.Scripted(Best) ?? [])
+            {
+                if (TryTake(scripted, likeness.Has, patience)) break;
+            }
+
+            Reduce(Reductions.FewerCauses, likeness.Has, patience);
+        }
+
+        likeness = new SameFailureTest(Best) { Cause = likeness.Cause };
+        Predicate<Attempt> isLike = isBroken ? likeness.Has : attempt => likeness.Has(attempt) && NeedsAll(attempt);
+        Attempt before;
+        do
+        {
+            before = Best;
+            long most = long.Max(Moment, Best.Ending.Events + Best.Ending.Events / 4);
+            foreach (Func<YamlMapping, IEnumerable<YamlMapping>> reduction in Reductions.All)
+                Reduce(reduction, isLike, most);
+            TryTake(Best.Scenario.With("nodes", Beginning.Counts(Best.Run.Scenario)), isLike, most);
+        }
+        while (Best != before);
+    }
+
+    /// <summary>Applies one reduction repeatedly, keeping every successful step.</summary>
+    private void Reduce(
+        Func<YamlMapping, IEnumerable<YamlMapping>> reduction, Predicate<Attempt> isLike, long most)
+    {
+        int passed = 0;
+        while (reduction(Best.Scenario).Skip(passed).FirstOrDefault() is { } next)
+        {
+            if (!TryTake(next, isLike, most)) passed++;
+        }
+    }
+
+    /// <summary>Adopts a scenario if it fails in the same way. Each scenario is tried only once.</summary>
+    private bool TryTake(YamlMapping scenario, Predicate<Attempt> isLike, long most)
+    {
+        if (!tried.Add(LoneScenario.TextOf(scenario)) || laboratory.Make(scenario, most) is not { } attempt
+            || IsLarger(attempt.Run, Best.Run) || !isLike(attempt)) return false;
+        Best = attempt;
+        progressed(attempt);
+        return true;
+    }
+
+    /// <summary>Whether removing any one cause makes the failure disappear.</summary>
+    private bool NeedsAll(Attempt attempt) => !Reductions.FewerCauses(attempt.Scenario)
+        .Any(fewer => laboratory.Make(fewer, patience) is { } other && likeness.Has(other));
+
+    /// <summary>
+    /// Whether a run has more nodes or views than another. Removing a key can enlarge a run, as its default may be
+    /// hundreds of nodes, or a week.
+    /// </summary>
+    private static bool IsLarger(PlannedRun run, PlannedRun than) => run.Spec.Nodes.Count > than.Spec.Nodes.Count
+        || run.Set.Timeline.PlannedViews > than.Set.Timeline.PlannedViews;
+}

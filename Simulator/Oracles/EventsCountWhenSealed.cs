@@ -1,0 +1,94 @@
+using FlowSim.ProtocolState;
+
+namespace FlowSim.Oracles;
+
+/// <summary>
+/// Checks that service events take effect when sealed. An epoch service event without effect is invalid, so the chain
+/// must then be in epoch fallback mode.
+/// </summary>
+internal sealed class EventsCountWhenSealed(Cast cast) : FinalizedStates(
+    "A service event changes the next epoch in the block that seals its result.", cast)
+{
+    protected override void Judge(in TraceEvent entry, in StateStep step)
+    {
+        if (step.IsChange) JudgeChanges(entry, step);
+        foreach (ServiceEvent known in step.Sealed()) JudgeEffect(entry, step, known);
+    }
+
+    private void JudgeChanges(in TraceEvent entry, in StateStep step)
+    {
+        EpochEntry? before = step.IsSwitchover ? null : step.Before.Epochs.Next;
+        if (step.After.Epochs.Next is { } next)
+        {
+            if (next.Setup.Key != before?.Setup.Key && !SealsSetup(step, next.Setup.Key))
+                throw Broken(entry, step.View, $"epoch {next.Counter} is set up", "the block seals no such event");
+            if (next.Commit is { } commit && before?.Commit?.Key != commit.Key && !SealsCommit(step, commit.Key))
+                throw Broken(entry, step.View, $"epoch {next.Counter} is committed", "the block seals no such event");
+        }
+
+        if (step.IsSwitchover) return;
+        foreach (NodeId node in step.After.Epochs.Current.Ejected)
+        {
+            if (!step.Before.IsEjected(node) && !SealsEjection(step, node))
+                throw Broken(entry, step.View, $"{Cast.NameOf(node)} is ejected", "the block seals no such event");
+        }
+    }
+
+    private void JudgeEffect(in TraceEvent entry, in StateStep step, ServiceEvent known)
+    {
+        EpochState after = step.After.Epochs;
+        switch (known)
+        {
+            case ServiceEvent.EjectNode { Id: var node }
+                when after.Current.HasMember(node) && !after.Current.HasEjected(node)
+                    || after.Next?.HasMember(node) == true && !after.Next.HasEjected(node):
+                throw Broken(entry, step.View, $"the block seals that {Cast.NameOf(node)} is ejected",
+                    "it is still a member");
+            case ServiceEvent.EpochSetup setup when !after.IsFallback && after.Next?.Setup.Key != setup.Key
+                && !HasRecovered(step):
+                throw Broken(entry, step.View, $"the block seals that epoch {setup.Counter} is set up",
+                    "it is not, and EFM is not active");
+            case ServiceEvent.EpochCommit commit when !after.IsFallback && after.Next?.Commit?.Key != commit.Key
+                && !HasRecovered(step):
+                throw Broken(entry, step.View, $"the block seals that epoch {commit.Counter} is committed",
+                    "it is not, and EFM is not active");
+        }
+    }
+
+    private static bool HasRecovered(in StateStep step)
+    {
+        foreach (ServiceEvent known in step.Sealed())
+            if (known is ServiceEvent.EpochRecover { Setup.Key: var key } && step.After.Epochs.Next?.Setup.Key == key)
+                return true;
+        return false;
+    }
+
+    private static bool SealsSetup(in StateStep step, ulong key)
+    {
+        foreach (ServiceEvent known in step.Sealed())
+        {
+            if (known is ServiceEvent.EpochSetup && known.Key == key) return true;
+            if (known is ServiceEvent.EpochRecover { Setup: var setup } && setup.Key == key) return true;
+        }
+
+        return false;
+    }
+
+    private static bool SealsCommit(in StateStep step, ulong key)
+    {
+        foreach (ServiceEvent known in step.Sealed())
+        {
+            if (known is ServiceEvent.EpochCommit && known.Key == key) return true;
+            if (known is ServiceEvent.EpochRecover { Commit: var commit } && commit.Key == key) return true;
+        }
+
+        return false;
+    }
+
+    private static bool SealsEjection(in StateStep step, NodeId node)
+    {
+        foreach (ServiceEvent known in step.Sealed())
+            if (known is ServiceEvent.EjectNode { Id: var id } && id == node) return true;
+        return false;
+    }
+}

@@ -1,0 +1,93 @@
+using FlowSim.HotStuff;
+
+namespace FlowSim.Oracles;
+
+/// <summary>
+/// Checks when leaders publish. If the parent is the controller's newest observed block, the target publication time
+/// counts from that observation; otherwise it is the build time. A disabled controller uses the build time plus its
+/// fallback delay. A node that is ever paused or has a clock offset is not checked, as its local time differs.
+/// Building late must not move the target, and must leave the lead time. A live change takes effect with the next
+/// observed block, so the settings before it are accepted for a parent that the leader may have observed earlier.
+/// </summary>
+internal sealed class PublicationTimes(Cast cast) : Oracle(
+    "A leader publishes its proposal at the controller's target, or as soon as it is ready after that.", cast)
+{
+    private readonly ByView<(NodeId Node, SimTime Target, SimTime At)> built = new();
+    private readonly BlockId[] observed = new BlockId[cast.Nodes];
+    private readonly BlockId[] taken = new BlockId[cast.Nodes];
+    private readonly SimTime[] target = new SimTime[cast.Nodes];
+    private readonly long shortestLead = cast.Spec.AllRules.Select(rules => rules.BuildLead.Nanoseconds)
+        .Where(lead => lead > 0).Append(long.MaxValue).Min();
+
+    private readonly ReplacedTimings replaced = new(cast);
+
+    public override IReadOnlyList<Type> Hears { get; } =
+    [
+        typeof(Notice.Started), typeof(Notice.Incorporated), typeof(Notice.ControllerUpdated), typeof(Notice.Built),
+        typeof(Notice.Published), .. cast.Spec.LiveChanges.Count > 0 ? ReplacedTimings.Hears : [],
+    ];
+
+    public override void On(in TraceEvent entry)
+    {
+        int node = entry.Node.Index;
+        switch (entry.Notice)
+        {
+            case Notice.Incorporated { Block: var block }:
+                taken[node] = block.Id;
+                break;
+            case Notice.ControllerUpdated { Observation: var observation }:
+                observed[node] = taken[node];
+                target[node] = observation.At + observation.Target;
+                break;
+            case Notice.Started:
+                observed[node] = default;
+                break;
+            case Notice.Built due:
+                if (Cast.IsPunctual(entry.Node)) Judge(entry, due);
+                // If the node observes its own block at construction, the next controller update concerns this block.
+                taken[node] = due.Block.Id;
+                break;
+            case Notice.Published published when Cast.IsPunctual(entry.Node):
+                Judge(entry, published);
+                break;
+            default:
+                replaced.On(entry);
+                break;
+        }
+    }
+
+    private void Judge(in TraceEvent entry, Notice.Built due)
+    {
+        built.TryAdd(due.Block.View, (entry.Node, due.Target, entry.At), out _);
+        built.Prune(due.Block.View);
+        SimTime couldBuild = entry.At - due.Wait;
+        SimTime expected = TargetUnder(Cast.ParametersOf(entry.Node).CruiseControl, entry.Node, due.Block, couldBuild);
+        foreach (CruiseControlConfig earlier in replaced.Since(entry.Node, due.Block.Qc.View))
+        {
+            if (TargetUnder(earlier, entry.Node, due.Block, couldBuild) == due.Target) expected = due.Target;
+        }
+
+        if (due.Wait > SimDuration.Zero && expected > couldBuild && (expected - entry.At).Nanoseconds < shortestLead)
+            throw Broken(entry, due.Block.View, $"defers building until {entry.At.Nanoseconds} ns",
+                $"that leaves less than its lead time before the target of {expected.Nanoseconds} ns");
+        if (due.Target != expected)
+            throw Broken(entry, due.Block.View, $"schedules publication for {due.Target.Nanoseconds} ns",
+                $"the controller's target is {expected.Nanoseconds} ns");
+    }
+
+    private SimTime TargetUnder(CruiseControlConfig config, NodeId leader, Block block, SimTime couldBuild)
+    {
+        if (!config.Enabled) return couldBuild + config.FallbackProposalDelay;
+        return block.ParentId == observed[leader.Index] ? target[leader.Index] : couldBuild;
+    }
+
+    private void Judge(in TraceEvent entry, Notice.Published published)
+    {
+        if (!built.TryGet(published.Block.View, out (NodeId Node, SimTime Target, SimTime At) plan)
+            || plan.Node != entry.Node) return;
+        SimTime due = SimTime.Max(plan.Target, published.Ready);
+        if (entry.At != due || published.Ready < plan.At)
+            throw Broken(entry, published.Block.View, $"publishes at {entry.At.Nanoseconds} ns",
+                $"its target is {plan.Target.Nanoseconds} ns and it is ready at {published.Ready.Nanoseconds} ns");
+    }
+}

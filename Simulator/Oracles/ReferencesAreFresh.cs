@@ -1,0 +1,25 @@
+namespace FlowSim.Oracles;
+
+internal sealed class ReferencesAreFresh(Cast cast) : Oracle(
+    "The reference block of every collection in a block is below that block and has not expired.", cast)
+{
+    private readonly ulong expiry = cast.Spec.Pipeline!.Clusters.TransactionExpiry;
+
+    public override IReadOnlyList<Type> Hears { get; } = [typeof(Notice.Incorporated)];
+
+    public override bool HearsRepeats => false;
+
+    public override void On(in TraceEvent entry)
+    {
+        Block block = ((Notice.Incorporated)entry.Notice).Block;
+        if (block.Payload is not Payload.Main payload) return;
+        foreach (Guarantee guarantee in payload.Guarantees)
+        {
+            ulong reference = guarantee.ReferenceHeight.Value;
+            if (reference >= block.Height.Value || reference + expiry < block.Height.Value)
+                throw Broken(entry, block.View,
+                    $"the block of height {block.Height.Value} includes a collection with reference height {reference}",
+                    $"only the previous {expiry} heights are valid");
+        }
+    }
+}

@@ -1,0 +1,210 @@
+using FlowSim.Pipeline;
+using FlowSim.Specs;
+
+namespace FlowSim.Oracles;
+
+/// <summary>
+/// Checks each seal when the block that carries it is first incorporated. Enough execution nodes of the sealed block's
+/// epoch must have produced the result, counting nodes that lost their disk. Each chunk needs enough approvals from the
+/// verifiers assigned by the block that first includes the result. Block validation checks neither condition, so both
+/// apply only to honest proposers, and not to emergency seals. The proposer's own number of approvals counts.
+/// </summary>
+internal sealed class SealsAreEarned : Oracle
+{
+    /// <summary>
+    /// The least height difference between a block and its seal: the result is incorporated in a descendant, and sealed
+    /// at least two blocks later.
+    /// </summary>
+    private const ulong LeastDistance = 3;
+
+    private readonly HeightQueue<BlockId> blocksByHeight = new();
+    private readonly HeightQueue<ResultId> meritsByHeight = new();
+    private readonly Seal ofRoot;
+    private readonly ChunkAssignments assignments;
+    private readonly NodeSettings settings;
+    private readonly bool haveOwnSettings;
+
+    /// <summary>The approvals that a block's builder required then, where they differ from the run's.</summary>
+    private readonly Dictionary<BlockId, int> ownApprovals = [];
+    private IdMap<Block> blocks = new();
+    private IdMap<Merits> merits = new();
+    private Block final;
+    private Height lastSealed;
+
+    public SealsAreEarned(Cast cast)
+        : base(
+    "Blocks are sealed in height order, and an honest leader's seals have enough receipts and approvals.", cast)
+    {
+        ofRoot = Seal.OfRoot(cast.Root);
+        blocks.At(cast.Root.Id.Value) = cast.Root;
+        final = cast.Root;
+        settings = new NodeSettings(cast.Spec);
+        haveOwnSettings = cast.Spec.Pipeline!.OfNodes.Count + cast.Spec.LiveChanges.Count > 0;
+        assignments = new ChunkAssignments(new Roster(cast.Spec.Nodes, NodeSpec.Keys(cast.Spec.Nodes)),
+            cast.Spec.Pipeline.Verification.PerChunk);
+    }
+
+    public override IReadOnlyList<Type> Hears { get; } =
+    [
+        typeof(Notice.Executed), typeof(Notice.Approved), typeof(Notice.Incorporated), typeof(Notice.Finalized),
+        typeof(Notice.Runs), typeof(Notice.Built), typeof(Notice.ConfigSet), typeof(Notice.Stopped),
+    ];
+
+    public override bool HearsLiars => true;
+
+    public override bool HearsRepeats => false;
+
+    public override void On(in TraceEvent entry)
+    {
+        switch (entry.Notice)
+        {
+            case Notice.Executed { Result: var result }:
+                if (MeritsOf(result.Id, result.Height, entry.At)?.Executors is { } executors
+                    && !executors.Contains(Cast.IdentityOf(entry.Node))) executors.Add(Cast.IdentityOf(entry.Node));
+                break;
+            case Notice.Approved { Approval: var approval }:
+                merits.Find(approval.ResultId.Value)?.Approvals.Add(KeyOf(approval.Chunk, approval.Approver));
+                break;
+            case Notice.Incorporated { Block: var block } when Cast.IsHonest(entry.Node):
+                if (block.Height > final.Height && blocks.TryAdd(block.Id.Value, block)) Take(entry, block);
+                break;
+            case Notice.Finalized { Block: var block } when Cast.IsHonest(entry.Node):
+                if (block.Height > final.Height) Prune(block);
+                break;
+            case Notice.Built { Block: var block }:
+                if (haveOwnSettings) NoteOwnApprovals(entry.Node, block);
+                break;
+            case Notice.Runs or Notice.ConfigSet or Notice.Stopped:
+                settings.On(entry.Node.Index, entry.Notice, entry.At);
+                break;
+        }
+    }
+
+    /// <summary>A result keeps a number that the builder required at some time after it was computed.</summary>
+    private void NoteOwnApprovals(NodeId builder, Block block)
+    {
+        if (block.Payload is not Payload.Main { Seals: [var oldest, ..] }) return;
+        SimTime computed = merits.Find(oldest.Result.Id.Value)?.ComputedAt ?? SimTime.Zero;
+        int required = settings.FewestApprovalsSince(builder.Index, computed);
+        if (required != Cast.Spec.Pipeline!.Sealing.RequiredApprovals) ownApprovals[block.Id] = required;
+    }
+
+    private static long KeyOf(int chunk, NodeId verifier) => ((long)chunk << 32) + verifier.Index;
+
+    private Merits? MeritsOf(ResultId id, Height height, SimTime computedAt = default)
+    {
+        Merits? known = merits.Find(id.Value);
+        if (height <= lastSealed || known is not null) return known;
+        meritsByHeight.Add(height, id);
+        return merits.At(id.Value) = new Merits { ComputedAt = computedAt };
+    }
+
+    private void Take(in TraceEvent entry, Block block)
+    {
+        blocksByHeight.Add(block.Height, block.Id);
+        if (block.Payload is not Payload.Main { Seals: { Count: > 0 } seals }) return;
+        if (blocks.Find(block.ParentId.Value) is not { } parent || !IsOnFinal(parent)) return;
+        Seal last = Seal.LastAsOf(parent, ofRoot);
+        foreach (Seal seal in seals)
+        {
+            Judge(entry, block, parent, last, seal);
+            last = seal;
+        }
+    }
+
+    /// <summary>Whether a block extends the latest finalized one. On an orphaned fork, a stalled leader can propose
+    /// seals whose receipts and approvals are already pruned.</summary>
+    private bool IsOnFinal(Block? tip)
+    {
+        while (tip?.Height > final.Height) tip = blocks.Find(tip.ParentId.Value);
+        return tip?.Id == final.Id;
+    }
+
+    private void Judge(in TraceEvent entry, Block block, Block parent, Seal last, Seal seal)
+    {
+        string what = $"the block seals a result of height {seal.Height.Value}";
+        if (seal.Height != last.Height.Next)
+            throw Broken(entry, block.View, what, $"height {last.Height.Value} is sealed before it");
+        if (seal.Result.PreviousId != last.Result.Id)
+            throw Broken(entry, block.View, what, "it does not build on the result sealed before it");
+        if (block.Height.Value < seal.Height.Value + LeastDistance)
+            throw Broken(entry, block.View, what, $"the block's own height is {block.Height.Value}");
+        Block? incorporating = FirstWith(seal.Result.Id, parent);
+        if (incorporating is null) throw Broken(entry, block.View, what, "no ancestor has a receipt for it");
+        if (incorporating.Id == parent.Id)
+            throw Broken(entry, block.View, what, "its first receipt is in the block's parent");
+        if (Cast.IsHonest(block.Proposer) && !seal.IsEmergency)
+            JudgeMerits(entry, block, incorporating, seal.Result, what);
+    }
+
+    private void JudgeMerits(in TraceEvent entry, Block block, Block incorporating, ExecutionResult result, string what)
+    {
+        Merits? known = merits.Find(result.Id.Value);
+        int executors = known?.Executors.Count(node => Roster.May(node, Role.Execution, result.State)) ?? 0;
+        if (executors < Cast.Spec.Pipeline!.Sealing.RequiredExecutors)
+            throw Broken(entry, block.View, what, $"only {executors} execution nodes produced it");
+        if (!assignments.ArePossible(result))
+            throw Broken(entry, block.View, what, "there are too few verification nodes to check it");
+        int required = ownApprovals.GetValueOrDefault(block.Id, Cast.Spec.Pipeline.Sealing.RequiredApprovals);
+        NodeId[][] assigned = assignments.Verifiers(incorporating.Id, result);
+        for (int chunk = 0; chunk < assigned.Length; chunk++)
+        {
+            int approvals = 0;
+            foreach (NodeId verifier in assigned[chunk])
+                if (known!.Approvals.Contains(KeyOf(chunk, verifier))) approvals++;
+            if (approvals < required)
+                throw Broken(entry, block.View, what, $"chunk {chunk} has {approvals} valid approvals");
+        }
+    }
+
+    /// <summary>
+    /// The lowest block on a tip's chain that has a receipt for a result. The tip must extend the finalized block.
+    /// </summary>
+    private Block? FirstWith(ResultId result, Block tip)
+    {
+        if (merits.Find(result.Value)?.FinalIn is { } finalIn) return finalIn;
+        Block? first = null;
+        for (Block? at = tip; at?.Height > final.Height; at = blocks.Find(at.ParentId.Value))
+        {
+            foreach (ExecutionReceipt receipt in ReceiptsOf(at))
+                if (receipt.Result.Id == result) first = at;
+        }
+
+        return first;
+    }
+
+    private static ReadOnlySpan<ExecutionReceipt> ReceiptsOf(Block block) =>
+        ((block.Payload as Payload.Main)?.Receipts).Items();
+
+    /// <summary>
+    /// Records a finalized block, and drops data below its last sealed height, which nothing may refer to.
+    /// </summary>
+    private void Prune(Block block)
+    {
+        final = block;
+        lastSealed = Seal.LastAsOf(block, ofRoot).Height;
+        foreach (ExecutionReceipt receipt in ReceiptsOf(block))
+            MeritsOf(receipt.Result.Id, receipt.Result.Height)?.FinalIn ??= block;
+        while (blocksByHeight.TryTakeBelow(lastSealed, out BlockId id))
+        {
+            blocks.Remove(id.Value);
+            ownApprovals.Remove(id);
+        }
+
+        while (meritsByHeight.TryTakeBelow(lastSealed, out ResultId id)) merits.Remove(id.Value);
+    }
+
+    /// <summary>A result's executors and approvals.</summary>
+    private sealed class Merits
+    {
+        public SimTime ComputedAt { get; init; }
+
+        public List<NodeId> Executors { get; } = new(8);
+
+        /// <summary>Chunk and verifier of each approval, in one number.</summary>
+        public List<long> Approvals { get; } = new(8);
+
+        /// <summary>The lowest finalized block with a receipt for the result.</summary>
+        public Block? FinalIn { get; set; }
+    }
+}

@@ -1,0 +1,87 @@
+namespace FlowSim.Sealing;
+
+/// <summary>Validates the payloads of received blocks.</summary>
+/// <remarks>
+/// flow-go state/protocol/badger/mutator.go, module/validation/{receipt,seal}_validator.go. Validation requires neither
+/// approvals nor a second execution node; only the builder does (required-verification-seal-approvals is 0).
+/// </remarks>
+internal sealed class PayloadValidator(
+    SealingSpec spec, PayloadRules rules, CollectionLedger ledger, ResultTree results)
+{
+    private readonly HashSet<CollectionId> onFork = [];
+    private readonly HashSet<ulong> receipts = [];
+    private readonly Dictionary<ResultId, ExecutionResult> brought = [];
+
+    /// <summary>Whether a block's payload is valid on its fork.</summary>
+    public bool IsValid(Block block, TreeBlock parent)
+    {
+        if (ledger.Shared.IsFoundValid(block)) return true;
+        if (!Judge(block, parent)) return false;
+        ledger.Shared.FoundValid(block);
+        return true;
+    }
+
+    private bool Judge(Block block, TreeBlock parent) => block.Payload is Payload.Main main
+        && main.Guarantees.Count <= spec.MaxGuarantees && main.Receipts.Count <= spec.MaxReceipts
+        && main.Seals.Count <= spec.MaxSeals
+        && AreGuaranteesValid(main.Guarantees, parent) && AreReceiptsValid(main.Receipts, parent)
+        && AreSealsValid(main, parent);
+
+    private bool AreGuaranteesValid(IReadOnlyList<Guarantee> guarantees, TreeBlock parent)
+    {
+        if (guarantees.Count == 0) return true;
+        PayloadRules.UnfinalizedCollections(parent, onFork);
+        foreach (Guarantee guarantee in guarantees.Items())
+        {
+            if (!onFork.Add(guarantee.CollectionId) || ledger.Contains(guarantee.CollectionId)
+                || !rules.IsReferenceFit(guarantee, parent)) return false;
+        }
+
+        return true;
+    }
+
+    private bool AreReceiptsValid(IReadOnlyList<ExecutionReceipt> all, TreeBlock parent)
+    {
+        receipts.Clear();
+        brought.Clear();
+        foreach (ExecutionReceipt receipt in all.Items())
+        {
+            ExecutionResult result = receipt.Result;
+            if (!receipts.Add(receipt.Key) || !rules.IsUnsealedOn(result, parent)
+                || !rules.MayExecute(receipt)) return false;
+            KnownResult? known = results.Find(result.Id);
+            if (known?.IsIncludedOn(parent, receipt) == true) return false;
+            if (known?.On(parent) is null && !IsFounded(result, parent)) return false;
+            brought.TryAdd(result.Id, result);
+        }
+
+        return true;
+    }
+
+    /// <summary>Whether a result correctly extends one on the fork or earlier in this payload.</summary>
+    private bool IsFounded(ExecutionResult result, TreeBlock parent)
+    {
+        Seal last = parent.LastSeal;
+        ExecutionResult? previous = result.PreviousId == last.Result.Id ? last.Result
+            : brought.TryGetValue(result.PreviousId, out ExecutionResult? above) ? above
+            : results.Find(result.PreviousId) is { } known && known.Height > last.Height && known.On(parent) is not null
+                ? known.Result : null;
+        return previous is not null && rules.IsWellFormed(result, previous);
+    }
+
+    private bool AreSealsValid(Payload.Main main, TreeBlock parent)
+    {
+        Seal last = parent.LastSeal;
+        foreach (Seal seal in main.Seals.Items())
+        {
+            if (seal.Height != last.Height.Next || seal.Height != seal.Result.Height
+                || seal.BlockId != seal.Result.BlockId || seal.Result.PreviousId != last.Result.Id
+                || !rules.IsUnsealedOn(seal.Result, parent)) return false;
+            if (results.Find(seal.Result.Id)?.On(parent) is not { } incorporated
+                || !PayloadRules.MaySeal(incorporated, parent)) return false;
+            last = seal;
+        }
+
+        return main.LastSeal.Result.Id == last.Result.Id;
+    }
+}

@@ -1,0 +1,49 @@
+namespace FlowSim.Upgrades;
+
+/// <summary>The distribution of upgrade times within a wave: a pure function of random draws.</summary>
+/// <remarks>A new kind needs its own record and a line in the scenario format.</remarks>
+public abstract record Pace
+{
+    public static readonly Pace AtOnce = new Window(SimDuration.Zero);
+
+    /// <summary>The time from a wave's start by which all its nodes have upgraded; null if some may never
+    /// upgrade.</summary>
+    public abstract SimDuration? Everybody { get; }
+
+    /// <summary>The time from a wave's start until a node or operator upgrades; null for never.</summary>
+    /// <param name="decider">The key of a node, or of an operator who decides for several.</param>
+    /// <param name="lots">Draws the adoption class.</param>
+    /// <param name="delays">Draws the delay.</param>
+    public abstract SimDuration? After(ulong decider, Luck.Purpose lots, Luck.Purpose delays);
+
+    /// <summary>Upgrade times that are uniformly distributed over a period.</summary>
+    /// <param name="Length">Zero means all at once.</param>
+    public sealed record Window(SimDuration Length) : Pace
+    {
+        public override SimDuration? Everybody => Length;
+
+        public override SimDuration? After(ulong decider, Luck.Purpose lots, Luck.Purpose delays) =>
+            new SimDuration(Luck.Below(delays.Draw(decider), Length.Nanoseconds + 1));
+    }
+
+    /// <summary>A mixture of adoption classes; a node or operator in none never upgrades.</summary>
+    /// <param name="Shares">Each class's share and delay.</param>
+    public sealed record Habits(IReadOnlyList<Habit> Shares) : Pace
+    {
+        private const long Million = 1_000_000;
+
+        public override SimDuration? Everybody => null;
+
+        public override SimDuration? After(ulong decider, Luck.Purpose lots, Luck.Purpose delays)
+        {
+            long lot = Luck.Below(lots.Draw(decider), Million);
+            foreach (Habit habit in Shares)
+            {
+                if (lot < habit.SharePerMillion) return new SimDuration(habit.Delay.Value(delays.Draw(decider)));
+                lot -= habit.SharePerMillion;
+            }
+
+            return null;
+        }
+    }
+}

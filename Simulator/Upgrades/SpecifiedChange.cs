@@ -1,0 +1,168 @@
+using FlowSim.ProtocolState;
+
+namespace FlowSim.Upgrades;
+
+/// <summary>A change of the reference behaviour: from some block on, another image defines correct execution.</summary>
+/// <remarks>Only observers and the runbook's operators read it. Nodes do not know it, and their logic must not depend
+/// on it.</remarks>
+/// <param name="Image">The index of the new reference image.</param>
+public abstract record SpecifiedChange(int Image)
+{
+    /// <summary>Whether the change applies to a block.</summary>
+    /// <param name="state">The protocol state that it commits to; null if not simulated.</param>
+    /// <param name="sporked">The lowest height that was executed after a spork; null before any.</param>
+    public abstract bool Applies(Height height, CommittedState? state, Height? sporked);
+
+    /// <summary>Whether the change applies to a block with a timestamp. Observers call this overload.</summary>
+    public virtual bool Applies(Height height, CommittedState? state, Height? sporked, SimTime timestamp) =>
+        Applies(height, state, sporked);
+
+    /// <summary>The first height to which the change applies; null if that depends on the blocks.</summary>
+    /// <param name="sporked">The lowest height that was executed after a spork; null before any.</param>
+    public virtual Height? First(Height? sporked) => null;
+
+    /// <summary>Whether a service event announces the change.</summary>
+    public virtual bool IsAnnouncedBy(ServiceEvent emitted) => false;
+
+    /// <summary>The changes of execution rules that governance's calls request: protocol versions, execution versions,
+    /// then version boundaries.</summary>
+    /// <remarks>Every call is treated as successful. This is safe because observers pass only the boundaries that the
+    /// contract holds, and a version change applies only to blocks whose state has that version.</remarks>
+    /// <param name="asked">Governance's contract calls, in order.</param>
+    public static IReadOnlyList<SpecifiedChange> AskedFor(
+        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked)
+    {
+        SortedList<Height, SpecifiedChange> boundaries = [];
+        SortedSet<ulong> versions = [];
+        SortedSet<ulong> ofExecution = [];
+        foreach (ContractCall call in asked)
+        {
+            switch (call)
+            {
+                case ContractCall.SetBoundary { Boundary: var boundary }:
+                    boundaries.Remove(boundary.Height);
+                    if (ImageMeeting(images, boundary.Version) is { } meeting)
+                        boundaries.Add(boundary.Height, new FromHeight(boundary.Height, meeting));
+                    break;
+                case ContractCall.DeleteBoundary { Height: var height }:
+                    boundaries.Remove(height);
+                    break;
+                case ContractCall.Emit { Event: ServiceEvent.ProtocolStateVersionUpgrade upgrade }:
+                    versions.Add(upgrade.NewVersion);
+                    break;
+                case ContractCall.Emit { Event: ServiceEvent.ExecutionVersionUpgrade upgrade }:
+                    ofExecution.Add(upgrade.NewVersion);
+                    break;
+            }
+        }
+
+        return
+        [
+            .. OfProtocol(images, versions),
+            .. ImagesFor(images, ofExecution, image => image.Execution, entry => entry.ExecutionVersion)
+                .Select(one => new FromExecutionVersion(one.Version, one.Image)),
+            .. boundaries.Values,
+        ];
+    }
+
+    /// <summary>
+    /// The index of the image that defines correct execution from a version boundary on; null if no image is new
+    /// enough.
+    /// </summary>
+    /// <remarks>A boundary is a minimum version. The first image is kept if it meets that minimum; otherwise the oldest
+    /// image that does is chosen. Ties go to the lower index.</remarks>
+    /// <param name="minimum">The boundary's version.</param>
+    public static int? ImageMeeting(IReadOnlyList<Image> images, string minimum)
+    {
+        int? oldest = null;
+        for (int i = 0; i < images.Count && oldest != 0; i++)
+        {
+            if (images[i].Meets(minimum)
+                && (oldest is not { } other || images[i].Version!.CompareTo(images[other].Version) < 0)) oldest = i;
+        }
+
+        return oldest;
+    }
+
+    /// <summary>The changes of the reference image for the given protocol state versions, in ascending order.</summary>
+    internal static IEnumerable<SpecifiedChange> OfProtocol(IReadOnlyList<Image> images, IEnumerable<ulong> versions) =>
+        ImagesFor(images, versions, image => image.Protocol, entry => entry.ProtocolVersion)
+            .Select(one => new FromVersion(one.Version, one.Image));
+
+    /// <summary>
+    /// For each version, the image that defines correct execution: normally the first that supports the version.
+    /// </summary>
+    /// <remarks>The image chosen for one version may support the next version without having its execution rules. The
+    /// first supporting image with rules for that version, if any, is then chosen.</remarks>
+    private static IEnumerable<(ulong Version, int Image)> ImagesFor(IReadOnlyList<Image> images,
+        IEnumerable<ulong> versions, Func<Image, VersionSupport> support, Func<ImageBehaviour, ulong?> condition)
+    {
+        int before = 0;
+        foreach (ulong version in versions)
+        {
+            int[] able = [.. Enumerable.Range(0, images.Count).Where(i => support(images[i]).Reads(version))];
+            if (able.Length == 0) continue;
+            before = able[0] > before ? able[0] : able.FirstOrDefault(
+                i => images[i].Behaviours.Any(entry => condition(entry) == version),
+                able.Contains(before) ? before : able[0]);
+            yield return (version, before);
+        }
+    }
+
+    /// <summary>Applies from a height, like a version boundary.</summary>
+    public sealed record FromHeight(Height Height, int Image) : SpecifiedChange(Image)
+    {
+        public override bool Applies(Height height, CommittedState? state, Height? sporked) => height >= Height;
+
+        public override Height? First(Height? sporked) => Height;
+
+        public override bool IsAnnouncedBy(ServiceEvent emitted)
+        {
+            if (emitted is not ServiceEvent.VersionBeacon beacon) return false;
+            foreach (VersionBoundary boundary in beacon.Boundaries)
+            {
+                if (boundary.Height == Height) return true;
+            }
+
+            return false;
+        }
+    }
+
+    /// <summary>Applies from a block timestamp, so its height depends on the blocks.</summary>
+    public sealed record FromTime(SimTime Time, int Image) : SpecifiedChange(Image)
+    {
+        public override bool Applies(Height height, CommittedState? state, Height? sporked) =>
+            Applies(height, state, sporked, SimTime.Zero);
+
+        public override bool Applies(Height height, CommittedState? state, Height? sporked, SimTime timestamp) =>
+            timestamp >= Time;
+    }
+
+    /// <summary>Applies to blocks executed after a spork, so its height depends on the spork.</summary>
+    public sealed record FromRoot(int Image) : SpecifiedChange(Image)
+    {
+        public override bool Applies(Height height, CommittedState? state, Height? sporked) => height >= sporked;
+
+        public override Height? First(Height? sporked) => sporked;
+    }
+
+    /// <summary>Applies to blocks with at least the given protocol state version.</summary>
+    public sealed record FromVersion(ulong Version, int Image) : SpecifiedChange(Image)
+    {
+        public override bool Applies(Height height, CommittedState? state, Height? sporked) =>
+            ((state as KeyValueSnapshot)?.Version ?? 0) >= Version;
+
+        public override bool IsAnnouncedBy(ServiceEvent emitted) =>
+            emitted is ServiceEvent.ProtocolStateVersionUpgrade upgrade && upgrade.NewVersion == Version;
+    }
+
+    /// <summary>Applies to blocks with at least the given execution version.</summary>
+    public sealed record FromExecutionVersion(ulong Version, int Image) : SpecifiedChange(Image)
+    {
+        public override bool Applies(Height height, CommittedState? state, Height? sporked) =>
+            state is KeyValueSnapshot known && known.Execution.Version >= Version;
+
+        public override bool IsAnnouncedBy(ServiceEvent emitted) =>
+            emitted is ServiceEvent.ExecutionVersionUpgrade upgrade && upgrade.NewVersion == Version;
+    }
+}
