@@ -1,18 +1,9 @@
-using System.Reflection;
-
 namespace FlowSim.Tests.Tidy;
 
 /// <summary>The checkout that the tests run in.</summary>
 internal static class Repository
 {
     private static readonly string[] Generated = ["bin", "obj", "results", "TestResults"];
-
-    /// <summary>What its projects are built to: each uses only those before it.</summary>
-    public static readonly Assembly[] Assemblies =
-    [
-        typeof(Block).Assembly, typeof(RunObserver).Assembly, typeof(ScenarioFile).Assembly,
-        typeof(ValidateCommand).Assembly, typeof(CommandLine).Assembly,
-    ];
 
     /// <summary>The folder of FlowSim.sln, found upwards from the tests' own.</summary>
     public static string Root { get; } = FindRoot();

@@ -49,7 +49,7 @@ public sealed class CompatibilityTests
     private static bool IsLegacy(string path) => Path.GetFileName(Path.GetDirectoryName(path)) is "Compatibility";
 
     private static bool IsLegacy(MemberInfo member) => SourceMap.FileOf(member) is { } file ? IsLegacy(file)
-        : (member as Type ?? member.DeclaringType) is { } type && Repository.Assemblies.Contains(type.Assembly)
+        : (member as Type ?? member.DeclaringType) is { } type && ProductAssemblies.All.Contains(type.Assembly)
             && Types.Contains(type.Name);
 
     private static (string File, string Member)[] Uses(Func<string, bool> isUser, Func<MemberInfo, bool> isUsed) =>

@@ -5,7 +5,7 @@ public sealed class NameTests
 {
     private static readonly Type[] Types =
     [
-        .. Repository.Assemblies.SelectMany(assembly => assembly.GetTypes())
+        .. ProductAssemblies.All.SelectMany(assembly => assembly.GetTypes())
             .Where(type => !type.IsNested && type.Namespace?.StartsWith("FlowSim", StringComparison.Ordinal) == true),
     ];
 

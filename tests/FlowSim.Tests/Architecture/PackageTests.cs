@@ -42,7 +42,7 @@ public sealed class PackageTests
     [Test]
     public void Every_version_on_the_central_list_is_of_a_package_somebody_asks_for()
     {
-        string[] asked = [.. Projects.Append("Directory.Build.props").SelectMany(Referenced)];
+        string[] asked = [.. Repository.Files(".csproj", ".props").SelectMany(Referenced)];
         string[] listed = Elements("Directory.Packages.props", "PackageVersion");
         Assert.That(listed.Except(asked, StringComparer.Ordinal), Is.Empty);
         Assert.That(asked.Distinct(StringComparer.Ordinal).Count(), Is.GreaterThan(15));

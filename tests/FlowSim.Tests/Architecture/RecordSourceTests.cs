@@ -28,7 +28,7 @@ public sealed class RecordSourceTests
             RegexOptions.Multiline).Select(match => (Name: match.Groups[1].Value, Path: path)))
         .ToLookup(one => one.Name, one => one.Path);
 
-    private static readonly Type[] Types = [.. Repository.Assemblies.SelectMany(assembly => assembly.GetTypes())
+    private static readonly Type[] Types = [.. ProductAssemblies.All.SelectMany(assembly => assembly.GetTypes())
         .Where(type => IsOwn(type) && !type.IsNested)];
 
     [Test]
@@ -49,7 +49,7 @@ public sealed class RecordSourceTests
     public void They_use_no_constant_or_resource_of_another_source()
     {
         HashSet<string> constants = new(
-            from type in Repository.Assemblies.SelectMany(assembly => assembly.GetTypes())
+            from type in ProductAssemblies.All.SelectMany(assembly => assembly.GetTypes())
             where IsOwn(type) && !IsHashed(Outermost(type))
             from field in type.GetFields(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic)
             where field.IsLiteral && !field.IsPrivate

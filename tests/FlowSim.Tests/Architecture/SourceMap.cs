@@ -12,7 +12,7 @@ internal static class SourceMap
 
     /// <summary>Methods with source lines, lambdas and iterators included, and their paths in the repository.</summary>
     public static IReadOnlyList<(MethodBase Method, string File)> Methods { get; } =
-        [.. Repository.Assemblies.SelectMany(Read)];
+        [.. ProductAssemblies.All.SelectMany(Read)];
 
     private static readonly Dictionary<(Module, int), string> Files =
         Methods.ToDictionary(one => (one.Method.Module, one.Method.MetadataToken), one => one.File);

@@ -55,9 +55,9 @@ public sealed class StoreyTests
 
     private static IEnumerable<TestCaseData> Houses =>
     [
-        new TestCaseData(Repository.Assemblies[..1], SimulatorStoreys).SetArgDisplayNames("Simulator"),
-        new TestCaseData(Repository.Assemblies[1..2], AnalysisStoreys).SetArgDisplayNames("Analysis"),
-        new TestCaseData(Repository.Assemblies[2..], ScenariosStoreys).SetArgDisplayNames("Scenarios"),
+        new TestCaseData(ProductAssemblies.All[..1], SimulatorStoreys).SetArgDisplayNames("Simulator"),
+        new TestCaseData(ProductAssemblies.All[1..2], AnalysisStoreys).SetArgDisplayNames("Analysis"),
+        new TestCaseData(ProductAssemblies.All[2..], ScenariosStoreys).SetArgDisplayNames("Scenarios"),
     ];
 
     [TestCaseSource(nameof(Houses))]

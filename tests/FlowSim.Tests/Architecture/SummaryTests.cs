@@ -7,7 +7,7 @@ namespace FlowSim.Tests.Tidy;
 public sealed class SummaryTests
 {
     // CI runs only the long tests in Debug.
-    [TestCaseSource(typeof(Repository), nameof(Repository.Assemblies)), Long]
+    [TestCaseSource(typeof(ProductAssemblies), nameof(ProductAssemblies.All)), Long]
     public void Every_public_type_has_a_summary(Assembly assembly)
     {
         Assume.That(assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()!.Configuration,

@@ -12,7 +12,7 @@ public sealed class PublicApiTests
     [Test]
     public void Every_public_name_is_released_or_listed()
     {
-        string[] added = [.. Repository.Assemblies.SelectMany(assembly => Names(assembly.Location))
+        string[] added = [.. ProductAssemblies.All.SelectMany(assembly => Names(assembly.Location))
             .Except(Repository.Files("-api.tar.gz").SelectMany(Released))
             .Order(StringComparer.Ordinal)];
         string path = Path.Combine(Repository.Root, Additions);
@@ -59,7 +59,7 @@ public sealed class PublicApiTests
 
     private static IEnumerable<string> Unreached()
     {
-        Type[] types = [.. Repository.Assemblies.SelectMany(assembly => assembly.GetExportedTypes())
+        Type[] types = [.. ProductAssemblies.All.SelectMany(assembly => assembly.GetExportedTypes())
             .Where(type => !type.Name.StartsWith('<'))];
         return types.Except(DocumentedApi.Reached(DocumentedApi.Roots(types), types)).Select(NameOf);
     }

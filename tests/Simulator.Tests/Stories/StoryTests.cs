@@ -6,7 +6,7 @@ namespace FlowSim.Tests.Stories;
 /// <summary>Real replicas do what the stories say.</summary>
 public sealed class StoryTests
 {
-    private const string Folder = "tests/FlowSim.Tests/Stories/";
+    private const string Folder = "tests/Simulator.Tests/Stories/";
     private const string RewriteVariable = "FLOWSIM_REWRITE_STORIES";
 
     private static readonly string[] Stories =

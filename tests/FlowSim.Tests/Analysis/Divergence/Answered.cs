@@ -20,7 +20,8 @@ internal sealed record Answered(ScenarioResult Result, string Output)
 
     public AnswerParts Parts => ResultText.Of(Result, new AnswerContext()).Parts;
 
-    public static string Case(string name) => Repository.Text($"tests/FlowSim.Tests/Divergence/cases/{name}.yaml");
+    public static string Case(string name) =>
+        Repository.Text($"tests/FlowSim.Tests/Analysis/Divergence/cases/{name}.yaml");
 
     public static Answered Of(Tiny tiny, params string[] options)
     {

@@ -1,5 +1,3 @@
-using FlowSim.Tests.Tidy;
-
 namespace FlowSim.Tests.Analysis;
 
 /// <summary>A stage is overloaded if its backlog keeps growing, and not if it drains after each outage.</summary>
@@ -28,8 +26,7 @@ public sealed class StageLoadTests
     [TestCase("slow-executors", true)]
     public void A_run_is_overloaded_only_if_execution_cannot_keep_up(string name, bool isOverloaded)
     {
-        ScenarioResult result =
-            Simulate.Yaml(Repository.Text($"tests/FlowSim.Tests/Answers/cases/{name}.yaml")).Scenarios.Single();
+        ScenarioResult result = Simulate.Yaml(AnswerCases.Text(name)).Scenarios.Single();
         Assert.That(result.Problems.Any(one => one.Kind is ProblemKind.Overload), Is.EqualTo(isOverloaded));
         foreach (Measurement run in result.Samples[0].Runs)
         {

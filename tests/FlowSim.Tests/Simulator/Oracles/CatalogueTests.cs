@@ -1,3 +1,4 @@
+using System.Reflection;
 using FlowSim.Tests.Upgrades;
 
 namespace FlowSim.Tests.Oracles;
@@ -21,7 +22,9 @@ public sealed class CatalogueTests
     [Test]
     public void Every_oracle_has_a_test_with_a_bug_that_breaks_it()
     {
-        string[] tests = [.. typeof(CatalogueTests).Assembly.GetTypes().SelectMany(type => type.GetMethods())
+        // Some bugs are written as scenarios, so their tests are in this project.
+        Assembly[] projects = [typeof(SafetyOracleTests).Assembly, typeof(CatalogueTests).Assembly];
+        string[] tests = [.. projects.SelectMany(project => project.GetTypes()).SelectMany(type => type.GetMethods())
             .Select(method => method.Name)];
         Assert.That(Oracles.Where(oracle => !Array.Exists(tests, name =>
             name.StartsWith(oracle.Name + "_is_broken_by_", StringComparison.Ordinal))), Is.Empty);

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using FlowSim.Tests.Scenarios;
-using FlowSim.Tests.Tidy;
 
 namespace FlowSim.Tests.Answers;
 
@@ -10,7 +9,7 @@ public sealed class CorrectedCaseTests
     [Test]
     public void Sets_share_a_note_only_if_it_predicts_the_same()
     {
-        string text = Case("restarts-in-dkg");
+        string text = AnswerCases.Text("restarts-in-dkg");
         int from = text.IndexOf("      - name: one-in-dkg", StringComparison.Ordinal);
         string first = text[from..text.IndexOf("      - name: six-in-dkg", StringComparison.Ordinal)];
         text += With(first, "one-in", "again-in") + With(With(first, "one-in", "two-in"), "count: 1", "count: 2");
@@ -25,9 +24,9 @@ public sealed class CorrectedCaseTests
     [Test, Long]
     public void Overshoot_does_not_grow_with_the_length_of_the_run()
     {
-        Bounded?[] brief = Overshoots(With(Case("long-overshoot"), "3800s", "380s"));
+        Bounded?[] brief = Overshoots(With(AnswerCases.Text("long-overshoot"), "3800s", "380s"));
         Assert.That(brief.Select(one => one?.Bound), Is.All.EqualTo(Bound.None));
-        Assert.That(Overshoots(Case("long-overshoot")), Is.EqualTo(brief));
+        Assert.That(Overshoots(AnswerCases.Text("long-overshoot")), Is.EqualTo(brief));
 
         static Bounded?[] Overshoots(string text) =>
             [.. Simulate.Yaml(text).Scenarios.Single().Samples[0].Runs.Select(run => run.Find("overshoot"))];
@@ -36,7 +35,7 @@ public sealed class CorrectedCaseTests
     [Test, Long]
     public void One_seed_with_a_halt_makes_no_winner()
     {
-        using Tiny tiny = new(Case("one-seed-winner"));
+        using Tiny tiny = new(AnswerCases.Text("one-seed-winner"));
         tiny.Run();
         Assert.That(tiny.Result().GetProperty("decision").Text("outcome"), Is.EqualTo("inconclusive"));
         Assert.That(tiny.Result().All("contrasts").Select(one => one.GetProperty("isBetterAtWorst").ValueKind),
@@ -44,6 +43,4 @@ public sealed class CorrectedCaseTests
     }
 
     private static string With(string text, string old, string now) => text.Replace(old, now);
-
-    private static string Case(string name) => Repository.Text($"tests/FlowSim.Tests/Answers/cases/{name}.yaml");
 }

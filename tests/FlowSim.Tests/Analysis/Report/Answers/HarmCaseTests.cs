@@ -1,5 +1,4 @@
 using FlowSim.Tests.Scenarios;
-using FlowSim.Tests.Tidy;
 
 namespace FlowSim.Tests.Answers;
 
@@ -82,7 +81,7 @@ public sealed class HarmCaseTests
     [Test, Long]
     public void Half_second_views_are_faster_but_off_schedule()
     {
-        ScenarioResult result = Result(Case("off-schedule"));
+        ScenarioResult result = Result(AnswerCases.Text("off-schedule"));
         Assert.That(result.Decision!.Ranking.Select(set => (set.Set, set.Harms.SingleOrDefault())),
             Is.EqualTo(new (string, string?)[] { ("half-second", "off-schedule"), ("shipped", null) }));
         Assert.That(result.Answer, Does.StartWith("half-second leads, but has a problem")
@@ -119,7 +118,7 @@ public sealed class HarmCaseTests
     [Long]
     public void A_network_that_collects_nothing_is_not_healthy(string file, int since)
     {
-        foreach (ScenarioResult result in Simulate.Yaml(Case(file)).Scenarios)
+        foreach (ScenarioResult result in Simulate.Yaml(AnswerCases.Text(file)).Scenarios)
         {
             FindingEvidence found = Finding(result, "collection-outage")!;
             Assert.That((found.Runs, result.Status), Is.EqualTo((found.OfRuns, ResultStatus.Ok)));
@@ -150,7 +149,7 @@ public sealed class HarmCaseTests
     [Test, Long]
     public void A_set_that_always_seals_incorrectly_is_ruled_out()
     {
-        ScenarioResult result = Result(Case("wrong-seals-best"));
+        ScenarioResult result = Result(AnswerCases.Text("wrong-seals-best"));
         Assert.That(result.Decision!.PlaceOf("four").Place, Is.EqualTo(SetPlace.SealsIncorrectly));
         Assert.That(result.Answer, Does.Match(@"halted.* in \d+ of 8 runs with two|two: .*\d+ of 8 runs halted"));
         Assert.That(result.Decision.Best, Has.None.EqualTo("four"));
@@ -159,8 +158,8 @@ public sealed class HarmCaseTests
     [Test, Long]
     public void A_repaired_halt_counts_in_a_rollout_and_in_shrink()
     {
-        using Tiny tiny = new(Case("repaired-halt-can-ship"));
-        ScenarioResult result = Result(Case("repaired-halt-can-ship"));
+        using Tiny tiny = new(AnswerCases.Text("repaired-halt-can-ship"));
+        ScenarioResult result = Result(AnswerCases.Text("repaired-halt-can-ship"));
         Assert.That(result.RuleRollouts!.Single(one => one.IsNodeByNode).RunsWithHalt, Is.EqualTo(3));
         Assert.That(result.Answer, Does.Contain("not shown to be safe"));
         RunKey halted = result.Samples.SelectMany(sample => sample.Runs).First(Harm.Halt.IsIn).Key;
@@ -192,9 +191,6 @@ public sealed class HarmCaseTests
     private static string Text(params string[] keys) =>
         "format: 2\nscenarios:\n  - name: tiny\n    question: Is there harm?\n    profile: mainnet-2026\n"
         + string.Concat(keys.Append("seeds: [1]").Select(key => $"    {key}\n"));
-
-    private static string Case(string name) =>
-        Repository.Text($"tests/FlowSim.Tests/Answers/cases/{name}.yaml");
 
     private static ScenarioResult Result(string text) => Simulate.Yaml(text).Scenarios.Single();
 

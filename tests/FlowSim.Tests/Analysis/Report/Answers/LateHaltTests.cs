@@ -1,5 +1,4 @@
 using FlowSim.Tests.Scenarios;
-using FlowSim.Tests.Tidy;
 
 namespace FlowSim.Tests.Answers;
 
@@ -14,7 +13,7 @@ public sealed class LateHaltTests
     [OneTimeSetUp]
     public void Simulate()
     {
-        tiny = new(Repository.Text("tests/FlowSim.Tests/Answers/cases/late-halt.yaml"));
+        tiny = new(AnswerCases.Text("late-halt"));
         List<ScenarioResult> results = [];
         code = CommandLine.Run(["run", tiny.Scenario, "--out", tiny.Results, "--workers", "1"], TextWriter.Null,
             TextWriter.Null, null, null, results.Add);

@@ -78,9 +78,8 @@ public sealed class PrintedFigureTests
 
     private static Tiny Case(string name, string nodes)
     {
-        const string Folder = "tests/FlowSim.Tests/Answers/cases";
-        Tiny tiny = new(Repository.Text($"{Folder}/{name}.yaml"));
-        File.WriteAllText(tiny.PathOf(nodes), Repository.Text($"{Folder}/{nodes}"));
+        Tiny tiny = new(AnswerCases.Text(name));
+        File.WriteAllText(tiny.PathOf(nodes), Repository.Text($"{AnswerCases.Folder}/{nodes}"));
         return tiny;
     }
 }

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using FlowSim.Tests.Scenarios;
-using FlowSim.Tests.Tidy;
 
 namespace FlowSim.Tests.Answers;
 
@@ -149,7 +148,7 @@ public sealed partial class QualifiedAnswerTests
             Does.Match(@"Absolute epoch end error \(margin 0\.10 s\) \S+ 0\.091 s \S+ 0\.026 s -0\.066 s "));
     }
 
-    private static Tiny Case(string name) => new(Repository.Text($"tests/FlowSim.Tests/Answers/cases/{name}.yaml"));
+    private static Tiny Case(string name) => new(AnswerCases.Text(name));
 
     private static string[][] Qualifiers(JsonElement result, string metric) => [.. result.All("estimates")
         .Where(one => one.GetProperty("metric").ValueEquals(metric)).Select(one => one.Texts("qualifiers"))];

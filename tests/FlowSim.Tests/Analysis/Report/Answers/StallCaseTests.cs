@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using FlowSim.Tests.Scenarios;
-using FlowSim.Tests.Tidy;
 
 namespace FlowSim.Tests.Answers;
 
@@ -12,7 +11,7 @@ public sealed class StallCaseTests
     [Test]
     public void A_halt_around_the_height_has_one_time_after_its_cause()
     {
-        using Tiny tiny = new(Text("one-halt-two-times"));
+        using Tiny tiny = new(AnswerCases.Text("one-halt-two-times"));
         string said = tiny.AsTyped("run", "--workers", "1").Output;
         double halted = Seconds("Sealing halted at TIME"), restarted = Seconds("TIME +verification-001.* restart");
         Assert.That(halted - restarted, Is.InRange(0, 600));
@@ -140,7 +139,7 @@ public sealed class StallCaseTests
     [Test]
     public void The_story_of_one_run_comes_with_its_primary_metric()
     {
-        using Tiny tiny = new(Text("one-run-with-metric"));
+        using Tiny tiny = new(AnswerCases.Text("one-run-with-metric"));
         tiny.AsTyped("run");
         string[] timeline = [.. tiny.PartsShown().Results!.Rows.Select(row => row.Cells[0].Text)];
         Assert.That(timeline, Has.One.StartWith("Sealing stops, as planned"));
@@ -159,7 +158,5 @@ public sealed class StallCaseTests
 
     private static double Number(string text) => double.Parse(text, CultureInfo.InvariantCulture);
 
-    private static string Text(string name) => Repository.Text($"tests/FlowSim.Tests/Answers/cases/{name}.yaml");
-
-    private static ScenarioResult Case(string name) => Simulate.Yaml(Text(name)).Scenarios[0];
+    private static ScenarioResult Case(string name) => Simulate.Yaml(AnswerCases.Text(name)).Scenarios[0];
 }

@@ -1,5 +1,3 @@
-using FlowSim.Tests.Tidy;
-
 namespace FlowSim.Tests.Answers;
 
 /// <summary>An answer over a broken network tells its gravest symptom, and calls no affected set best.</summary>
@@ -74,8 +72,7 @@ public sealed class SymptomAnswerTests
         Assert.That(result.PartsShown().AffectedBy("off-schedule"), Has.Length.EqualTo(16).And.All.EndWith("ms: 1"));
     }
 
-    private static ScenarioResult Case(string name) =>
-        Simulate.Yaml(Repository.Text($"tests/FlowSim.Tests/Answers/cases/{name}.yaml")).Scenarios[0];
+    private static ScenarioResult Case(string name) => Simulate.Yaml(AnswerCases.Text(name)).Scenarios[0];
 
     /// <summary>The problems that the Answer tells.</summary>
     private static IEnumerable<AnswerClaim> ToldIn(Statement statement) =>

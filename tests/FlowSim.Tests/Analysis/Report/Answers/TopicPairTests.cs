@@ -1,5 +1,4 @@
 using System.Text.Json;
-using FlowSim.Tests.Tidy;
 
 namespace FlowSim.Tests.Answers;
 
@@ -157,8 +156,7 @@ public sealed class TopicPairTests
     [Test, Long]
     public void A_rule_does_not_hide_a_slower_release()
     {
-        foreach (ScenarioResult result in Simulate.Yaml(
-            Repository.Text("tests/FlowSim.Tests/Answers/cases/rule-hides-slowdown.yaml")).Scenarios)
+        foreach (ScenarioResult result in Simulate.Yaml(AnswerCases.Text("rule-hides-slowdown")).Scenarios)
         {
             Assert.That(Formats(result).Values, Has.All.Match(@"block finalization time is (1\.9|2\.0)\d s vs 1\.6"));
             Assert.That(Formats(result).Values, Has.All.Contain("During the rollout"));

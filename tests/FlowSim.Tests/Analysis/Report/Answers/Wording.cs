@@ -8,7 +8,7 @@ namespace FlowSim.Tests.Answers;
 internal static partial class Wording
 {
     public const string Category = "Snapshot";
-    public const string Folder = "tests/FlowSim.Tests/Answers/snapshots/";
+    public const string Folder = "tests/FlowSim.Tests/Analysis/Report/Answers/snapshots/";
     public const string UpdateVariable = "FLOWSIM_UPDATE_SNAPSHOTS";
 
     /// <summary>Compares text with the snapshot of this name.</summary>

@@ -8,7 +8,7 @@ namespace FlowSim.Tests.Answers;
 [Long]
 public sealed class OutcomeCaseTests
 {
-    private const string Folder = "tests/FlowSim.Tests/Outcomes/cases";
+    private const string Folder = "tests/FlowSim.Tests/Analysis/Report/Outcomes/cases";
 
     private static readonly string[] Names = [.. Directory.GetFiles(Path.Combine(Repository.Root, Folder), "*.yaml")
         .Select(path => Path.GetFileNameWithoutExtension(path)).Order(StringComparer.Ordinal)];

@@ -101,7 +101,7 @@ public sealed class RunStoryTests
     public void A_story_tells_early_nodes_the_repair_that_worked_and_a_planned_pause(
         string set, string seed, string pattern)
     {
-        using Tiny tiny = new(Tidy.Repository.Text("tests/FlowSim.Tests/Answers/cases/two-repairs.yaml"));
+        using Tiny tiny = new(AnswerCases.Text("two-repairs"));
         Assert.That(tiny.Call("explain", "--set", set, "--seed", seed).Output, Does.Match(pattern));
     }
 
