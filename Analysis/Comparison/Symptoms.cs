@@ -23,6 +23,9 @@ internal static class Symptoms
     /// tables. A run that was not judged with others is a set of one.</summary>
     public static IReadOnlyList<RunSymptom> InSet(Measurement run) => Found(run, run.SetTrend ?? TrendOf([run]));
 
+    /// <summary>The symptoms that a run has as a set of one, also those that other runs make up for.</summary>
+    public static IReadOnlyList<RunSymptom> Alone(Measurement run) => Found(run, TrendOf([run]));
+
     /// <summary>Groups the symptoms of some runs by kind, the gravest first.</summary>
     public static IReadOnlyList<SharedSymptom> Shared(IEnumerable<RunSymptom> found, int ofRuns) =>
         [.. found.GroupBy(one => one.Kind).OrderBy(same => same.Key)

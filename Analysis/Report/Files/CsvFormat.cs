@@ -38,12 +38,14 @@ public static class CsvFormat
     /// <summary>Writes a table of estimates, followed by their qualifiers, the swept factors, and the period of any
     /// latency under a temporary fault.</summary>
     /// <param name="released">The number of columns before <c>file</c>, and before <c>time-compression</c>.</param>
+    /// <param name="query">The rows. It is evaluated once, although choosing the columns takes several passes.</param>
     /// <param name="about">Identifies a row's estimate.</param>
     /// <param name="difference">The censoring of a row's difference; null if the table has none.</param>
     internal static void WriteQualified<TRow>(TextWriter text, IReadOnlyList<Column<TRow>> columns,
-        (int BeforeOrigin, int BeforeClock)? released, IEnumerable<TRow> rows, Func<TRow, Estimated> about,
+        (int BeforeOrigin, int BeforeClock)? released, IEnumerable<TRow> query, Func<TRow, Estimated> about,
         Func<TRow, Bound?>? difference = null)
     {
+        TRow[] rows = [.. query];
         var report = text as ReportText;
         Column<TRow> own = new("qualifiers", "", row => Names(Of(about(row))));
         IEnumerable<Column<TRow>> factors = FactorColumns.Of(rows.TakeWhile(row => !about(row).OmitsFactors),

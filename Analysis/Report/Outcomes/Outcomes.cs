@@ -87,7 +87,7 @@ internal sealed class Outcomes
     /// <summary>A run's story may tell a symptom that its set does not count, because other runs make up for it.
     /// </summary>
     private static bool Denies(Measurement run, FindingRule rule) =>
-        rule.CanShow(run) && !Symptoms.InSet(run with { SetTrend = null }).Any(one => one.Kind == rule.Symptom);
+        rule.CanShow(run) && (rule.Symptom is null || Symptoms.Alone(run).All(one => one.Kind != rule.Symptom));
 
     private static bool IsExplained(FindingRule rule, Occurrence one) =>
         one.IsConsequence || one.IsExplained || one.FollowsDivergence || rule.IsRetold(one);

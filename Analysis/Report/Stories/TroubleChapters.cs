@@ -13,7 +13,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The headline of a run's story, and its chapters on what went wrong.</summary>
 internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, RecordedTimeline log, StoryWords words)
 {
-    private readonly IReadOnlyList<RunSymptom> symptoms = Symptoms.InSet(run with { SetTrend = null });
+    private readonly IReadOnlyList<RunSymptom> symptoms = Symptoms.Alone(run);
 
     private readonly DivergenceCase[] diverged = [.. (run.Divergence?.Cases ?? [])
         .Where(one => one.Divergence is not null).OrderBy(one => one.Divergence!.At)];
