@@ -10,8 +10,8 @@ internal sealed class HealthObserver : IMeter
 {
     /// <summary>Its value is added with the plan, which knows the real time. Run records do not store it.</summary>
     public static readonly MetricDefinition Symptoms = new("symptoms", "kinds",
-        "How many kinds of [symptom](../read-results.md#symptoms) the run has, at any time and in real durations. "
-        + "It is not measured in runs of releases before 0.6.0.", Criterion.NoneIsBest, Unfinished.Nothing, 2)
+        "How many kinds of [symptom](../read-results.md#symptoms) the run has, at any time and in real durations.",
+        Criterion.NoneIsBest, Unfinished.Nothing, 2)
     { IsOccasional = true, Label = "symptoms" };
 
     public static readonly MeterKind Kind = new([Symptoms], (spec, _) => new HealthObserver(spec))

@@ -92,7 +92,7 @@ public static class ScenarioFormat
     private static readonly Field<bool> MayHalt = new("may-halt", Applies.Always, Scalars.Truth,
         "Whether a halt is an acceptable result: finalization or sealing has stopped, or is stalled at the end of the "
         + "run. If false, a halt gives exit code 1. After a halt, 'expect' checks event counts as they were at the "
-        + "halt; censored metrics must meet their bounds for any continuation. Default false; true in format 1.");
+        + "halt; censored metrics must meet their bounds for any continuation. Default false.");
 
     private static readonly Field<IReadOnlyList<string>> Tags = new("tags", Applies.Always,
         new ListShape<string>("a list of tags", Scalars.Name, 0, 100),

@@ -30,7 +30,7 @@ public sealed record HistoryEntry(
     private static readonly string Unjudged = FigureWord.Of(new Bounded(0, Bound.AtLeast));
 
     [Description("Earlier checks of that date with another text, other inputs or another simulator, in the same form. "
-        + "Their runs stay in their pools. Absent if there are none, and before 0.11.0.")]
+        + "Their runs stay in their pools. Absent if there are none.")]
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal IReadOnlyList<Checked>? Superseded { get; init; }
@@ -115,7 +115,7 @@ public sealed record HistoryEntry(
         string? Replaces,
         [property: Description("Its parameter sets.")] IReadOnlyList<OfSet> Sets)
     {
-        [Description("The same hash with the keys sorted, so that their order does not matter. Absent before 0.4.0.")]
+        [Description("The same hash with the keys sorted, so that their order does not matter.")]
         public string? SortedInputs { get; init; }
 
         internal bool HasNewSeeds => Sets.Any(set => set.HasNewSeeds);
@@ -234,18 +234,18 @@ public sealed record HistoryEntry(
         [property: Description("Its runs with new seeds.")] IReadOnlyList<Run> NewSeeds)
     {
         [Description("A hash of the inputs of its runs, for every seed. Sets with the same hash and simulator share "
-            + "a pool. Absent before 0.11.0.")]
+            + "a pool.")]
         [JsonInclude]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         internal string? RunInputs { get; init; }
 
         [Description("A hash of the expectations that judge its runs with new seeds. `missed-expectation` is pooled "
-            + "only where this is the same too. Absent before 0.11.0.")]
+            + "only where this is the same too.")]
         [JsonInclude]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         internal string? Expectations { get; init; }
 
-        [Description("The new seeds whose runs did not finish. Absent if there are none, and before 0.4.0.")]
+        [Description("The new seeds whose runs did not finish. Absent if there are none.")]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public IReadOnlyList<ulong>? Unfinished { get; init; }
 
