@@ -77,7 +77,7 @@ public static class GovernanceFormat
         "an incident recovery",
         [CounterAhead, ViewAhead, Views, Staking, Duration, KeepsSchedule], RecoveryOf),
         "Recovers from epoch fallback mode (EFM) by specifying the next epoch; { } takes the counter and first view "
-        + "from the chain at that time. The participants are those of the current epoch, without ejected nodes.");
+        + "from the chain at that time. It has the current epoch's participants, without ejected or unstaked nodes.");
 
     private static readonly Field<long> Extension = new("extension-views", Applies.Always, Scalars.Whole(1, Most),
         "Sets an epoch extension's length in views. No contract of Flow emits this event.");
