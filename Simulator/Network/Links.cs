@@ -34,7 +34,29 @@ public sealed class Links
     }
 
     /// <summary>An upper bound on a copy's latency after it leaves the uplink.</summary>
-    public SimDuration LongestLatency => AtWorst(new SimDuration(oneWay.Max(row => row.Max())));
+    public SimDuration LongestLatency => AtWorst(LongestPath);
+
+    private SimDuration LongestPath => new(Math.Max(0, oneWay.Max(row => row.Max())));
+
+    /// <summary>The links of a network before any node is placed, which give its bounds for every seed.</summary>
+    internal static Links WithoutNodes(NetworkSpec spec) => new(spec, [], [], default);
+
+    /// <summary>How long the broadcast of a proposal to some number of nodes can occupy an uplink.</summary>
+    internal SimDuration LongestBroadcast(int nodes) =>
+        OnTheWire(int.Min(nodes, 2 * spec.Gossip?.HighDegree ?? int.MaxValue) * spec.Sizes.Proposal);
+
+    /// <summary>An upper bound, in nanoseconds, on a message's way to any of some nodes, without faults.</summary>
+    internal Int128 LongestDelivery(int nodes)
+    {
+        Int128 broadcast = LongestBroadcast(nodes).Nanoseconds;
+        // The uplink may still be busy with an earlier broadcast.
+        Int128 direct = LongestLatency.Nanoseconds + (2 * broadcast);
+        if (spec.Gossip is not { } gossip) return direct;
+
+        // A route draws its jitter once, so the hops replace only the base latency.
+        long path = LongestPath.Nanoseconds;
+        return direct - path + (gossip.MostHops(nodes) * (path + gossip.HopCost.Nanoseconds + broadcast));
+    }
 
     /// <summary>The earliest time at which the sender's uplink is free.</summary>
     public SimTime FreeFrom(int from, SimTime at) => SimTime.Max(at, uplinkFree[from]);
@@ -53,8 +75,11 @@ public sealed class Links
             from => rows[regions[from]] ??= Array.ConvertAll(nodes, to => BaseLatency(from, to)));
     }
 
-    private SimDuration AtWorst(SimDuration path) =>
-        path + path.Times(Math.Max(0, jitterPerMillion.Tail[^1]) + spec.SpikeExtraPerMillion, Million);
+    private SimDuration AtWorst(SimDuration path)
+    {
+        long spike = spec.SpikeChancePerMillion > 0 ? spec.SpikeExtraPerMillion : 0;
+        return path + path.Times(Math.Max(0, jitterPerMillion.Tail[^1]) + spike, Million);
+    }
 
     /// <summary>The transmission time of one copy on the sender's uplink.</summary>
     private SimDuration OnTheWire(long bytes)

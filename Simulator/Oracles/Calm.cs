@@ -24,8 +24,6 @@ namespace FlowSim.Oracles;
 /// </remarks>
 public sealed class Calm
 {
-    private const long Million = 1_000_000;
-
     /// <summary>The maximum number of upcoming views whose epoch a quorum must know before liveness is
     /// required.</summary>
     private const ulong MostReserve = 10;
@@ -68,8 +66,9 @@ public sealed class Calm
         PacemakerConfig patience = cast.Spec.Parameters.Pacemaker;
         SimDuration round = patience.MaxTimeout + patience.MaxRebroadcastInterval + LongestDelay + LongestDelay;
         LongestView = round + round;
+        SimDuration broadcast = Links.WithoutNodes(cast.Spec.Network).LongestBroadcast(cast.Spec.Nodes.Count);
         isTimely = cast.Spec.HasOneSetting && LongestDelay < patience.MaxTimeout
-            && Broadcast(cast.Spec) < cast.Spec.Parameters.CruiseControl.MinViewDuration
+            && broadcast < cast.Spec.Parameters.CruiseControl.MinViewDuration
             && cast.Spec.Parameters.Rules is not { HasUserRule: true };
         committee = cast.Epochs.All[0].Committee;
         Review(SimTime.Zero);
@@ -259,34 +258,15 @@ public sealed class Calm
 
     private static SimDuration Longest(RunSpec spec)
     {
-        NetworkSpec network = spec.Network;
-        long path = 0;
-        foreach (var row in network.OneWay)
-        {
-            foreach (long oneWay in row) path = long.Max(path, oneWay);
-        }
-
-        long stretch = Million + network.JitterPerMillion.Tail[^1]
-            + (network.SpikeChancePerMillion > 0 ? network.SpikeExtraPerMillion : 0);
         long Most(Func<ProcessingSpec, Quantiles> cost) => spec.AllProcessing.Max(work => cost(work).Tail[^1]);
         Int128 signatures = (Int128)4 * Most(work => work.CheckSignature);
         Int128 queue = spec.Nodes.Count
             * (signatures + long.Max(Most(work => work.VerifyVote), Most(work => work.VerifyTimeout))) + signatures
             + Most(work => work.ValidateProposal) + Most(work => work.BuildProposal)
             + 2 * (Int128)Most(work => work.Persist);
-        Int128 delay = (Int128)path * stretch / Million + queue + 2 * (Int128)Broadcast(spec).Nanoseconds;
-        if (network.Gossip is { } gossip)
-            delay += (gossip.MostHops(spec.Nodes.Count)
-                * ((Int128)path + gossip.HopCost.Nanoseconds + Broadcast(spec).Nanoseconds)) - path;
+        Int128 delay = Links.WithoutNodes(spec.Network).LongestDelivery(spec.Nodes.Count) + queue;
         return new SimDuration((long)Int128.Min(delay, long.MaxValue / 16));
     }
-
-    /// <summary>How long a proposal's broadcast occupies the uplink.</summary>
-    private static SimDuration Broadcast(RunSpec spec) => spec.Network.UplinkBitsPerSecond == 0
-        ? SimDuration.Zero
-        : new SimDuration(int.Min(spec.Nodes.Count, 2 * spec.Network.Gossip?.HighDegree ?? int.MaxValue)
-            * spec.Network.Sizes.Proposal * 8)
-            .Times(SimDuration.NanosecondsPerSecond, spec.Network.UplinkBitsPerSecond);
 }
 
 /// <summary>Tracks committee changes, joins and ejections, which decide whether healthy nodes form a quorum.</summary>
