@@ -21,6 +21,7 @@ public sealed class AdditionsBuild
     /// <summary>Takes the steps of every addition, which fail if a line to change is missing.</summary>
     public static void AddTo(ChangedSources sources)
     {
+        AddedDelayTests.AddTo(sources);
         AddedInputTests.AddTo(sources);
         AddedMetricTests.AddTo(sources);
         AddedOutcomeTests.AddTo(sources);

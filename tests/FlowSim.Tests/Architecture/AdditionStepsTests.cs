@@ -13,6 +13,11 @@ public sealed class AdditionStepsTests
     }
 
     [Test]
+    public void The_samples_are_internal_like_all_new_types() => Assert.That(
+        new[] { typeof(FirstBlock), typeof(Installation), typeof(FromOwnHeight), typeof(SignOff) }
+            .Where(sample => sample.IsPublic), Is.Empty);
+
+    [Test]
     public void Every_line_that_is_to_be_changed_is_there()
     {
         Assert.That(PlantedChange.Slips, Has.Count.EqualTo(20));

@@ -8,12 +8,21 @@ public sealed class CatalogueTests
     private static IEnumerable<string> Names => MetricCatalogue.All.Select(metric => metric.Name);
 
     [TestCaseSource(nameof(Names))]
-    public void A_metric_can_be_read_without_the_source(string name)
+    public void A_metric_can_be_read_without_the_source(string name) =>
+        AssertIsComplete(MetricCatalogue.Named(name));
+
+    [Test]
+    public void The_sample_metrics_of_the_contributing_guide_are_complete()
     {
-        MetricDefinition metric = MetricCatalogue.Named(name);
+        AssertIsComplete(FirstBlock.Time);
+        AssertIsComplete(Installation.Kind.Metric);
+    }
+
+    private static void AssertIsComplete(MetricDefinition metric)
+    {
         using (Assert.EnterMultipleScope())
         {
-            Assert.That(name, Does.Match("^[a-z][a-z0-9]*(-[a-z0-9]+)*$"));
+            Assert.That(metric.Name, Does.Match("^[a-z][a-z0-9]*(-[a-z0-9]+)*$"));
             Assert.That(metric.Unit, Is.Not.Empty);
             Assert.That(metric.Headline ?? metric.Label, Does.Match(@"^\S+( \S+){0,4}$"), "at most five words");
             Assert.That(metric.Meaning, Does.EndWith(".").And.Length.GreaterThan(30));

@@ -1,7 +1,7 @@
 namespace FlowSim.Analysis.Divergence;
 
 /// <summary>A node gets an image for its next start.</summary>
-public sealed class Installation : IOutcome
+internal sealed class Installation : IOutcome
 {
     public static readonly OutcomeKind Kind = new("installations", "times",
         "Times that an image was installed on a node.", () => new Installation());

@@ -2,7 +2,7 @@ namespace FlowSim.Upgrades;
 
 /// <summary>Images execute as specified below a height that they know, and in their own way from there on.
 /// </summary>
-public sealed record FromOwnHeight(Height First) : Strategy
+internal sealed record FromOwnHeight(Height First) : Strategy
 {
     public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => new FromFirst(First, image);
 

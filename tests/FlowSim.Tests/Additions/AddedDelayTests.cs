@@ -1,0 +1,56 @@
+namespace FlowSim.Tests.Additions;
+
+/// <summary>A key of the network is added by the steps that CONTRIBUTING.md gives, in three files.</summary>
+[Long]
+public sealed class AddedDelayTests
+{
+    /// <summary>Without the key's delay, this network is fast enough that its epochs must end on time.</summary>
+    private const string Delayed = """
+        format: 2
+        scenarios:
+          - name: delayed
+            question: What if every message is slow?
+            profile: mainnet-2026
+            nodes: { consensus: 4, collection: 0, execution: 0, verification: 0, access: 0 }
+            network: { placement: { a: 100% }, broadcast: direct, rtt: near.csv, stack-delay: 600ms }
+            processing: { build: 1ms, validate: 1ms, verify-vote: 1ms, verify-timeout: 1ms, persist: 1ms,
+              check-signature: 0ms }
+            epoch: { views: 1000, target-view-time: 800ms }
+            seeds: [1]
+            duration: { epochs: 3 }
+            expect: [ { metric: finality-p50, min: 2 } ]
+        """;
+
+    /// <summary>Takes the steps.</summary>
+    public static void AddTo(ChangedSources sources)
+    {
+        const string Format = "Scenarios/Product/Format/Keys/NetworkFormat.cs";
+        const string Property = "internal SimDuration StackDelay { get; init; }";
+        sources.AddLine("Simulator/Network/NetworkSpec.cs",
+            below: "public GossipSpec? Gossip { get; init; }", Property);
+        sources.AddLine("Simulator/Network/Links.cs",
+            below: "for (int i = 0; i < oneWay.Length; i++) oneWay[i] = [.. spec.OneWay[i]];",
+            "oneWay = Array.ConvertAll(oneWay, row => Array.ConvertAll(row, "
+            + "time => time < 0 ? time : time + spec.StackDelay.Nanoseconds));");
+        sources.AddLine(Format, below: "Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(60));",
+            "private static readonly Field<SimDuration> StackDelay = "
+            + "new(\"stack-delay\", Applies.Always, ExtraTime, \"Extra delay of every message.\", \"0s\");");
+        const string Keys = "\"network\", [Rtt, ExtraRtt, Placement, RolePlacement, Jitter, Spike, Uplink, Sizes, "
+            + "Broadcast, GossipHop";
+        sources.ChangeLine(Format, $"{Keys}],", $"{Keys}, StackDelay],");
+        sources.AddLine(Format, below: "internal SimDuration? GossipHop { get; init; }", Property);
+        sources.AddLine(Format, below: "RolePlacement = ByRole(at),",
+            "StackDelay = at.Or(StackDelay, SimDuration.Zero),");
+        sources.AddLine(Format, below: "Sizes = Sizes,", "StackDelay = StackDelay,");
+    }
+
+    [Test]
+    public void The_invariant_checks_allow_for_a_new_delay_of_the_links()
+    {
+        ChangedSources sources = AdditionsBuild.Sources;
+        sources.Add("near.csv", "from,a\na,2\n");
+        sources.Add("delayed.yaml", Delayed);
+        (int code, string output) = sources.Run("run", "delayed.yaml", "--workers", "1");
+        Assert.That(code, Is.Zero, output);
+    }
+}
