@@ -22,7 +22,7 @@ public sealed class PlantedChangeTests
     /// <summary>Makes a change of a rule and one of a metric, in the build that all additions share.</summary>
     public static void AddTo(ChangedSources sources)
     {
-        PlantedChange.Slips.Single(slip => slip.File.EndsWith("Pacemaker.cs", StringComparison.Ordinal))
+        PlantedChange.Slips.Single(slip => slip.File.EndsWith("TimeoutController.cs", StringComparison.Ordinal))
             .Into(sources);
         PlantedChange.Slips.Single(slip => slip.File.EndsWith("FinalityTimes.cs", StringComparison.Ordinal))
             .Into(sources);
