@@ -105,6 +105,9 @@ public sealed record AnswerThere(
     /// <summary>Whether the verdict describes most runs rather than the mean.</summary>
     public bool IsOfMost => Claim is { } claim && Judgement.IsOfMost(claim, Figure?.N ?? 0, IsMeanUnknown);
 
+    /// <summary>The verdict's name in data files and baselines.</summary>
+    internal string VerdictName => Judgement.NameOf(Claim ?? Statistics.Claim.NotMeasured, IsOfMost);
+
     /// <inheritdoc cref="Judged.IsMeanUnknown"/>
     internal bool IsMeanUnknown { get; init; }
 
@@ -156,6 +159,17 @@ public sealed record VariedAnswer(
 
     /// <summary>Undecided model variants that may reverse the verdict.</summary>
     public IReadOnlyList<AnswerThere> MayTurn => [.. Others.Where(world => world.MayContradict(Assumed, Margin))];
+
+    /// <summary>Whether some variant reverses the verdict, or may do so. That fails a command.</summary>
+    internal bool IsReversed => Turned.Count > 0 || MayTurn.Count > 0;
+
+    /// <summary>A value, with a plus sign if it is a positive difference.</summary>
+    internal string Format(Estimate figure)
+    {
+        string format = "F" + Question.Metric.Decimals.ToString(CultureInfo.InvariantCulture);
+        string sign = Question.Baseline is not null && figure.Value > 0 ? "+" : "";
+        return Bounded.Sign(figure.Bound) + sign + figure.Value.ToString(format, CultureInfo.InvariantCulture);
+    }
 
     /// <summary>Variants grouped by assumption, the most influential first and <see cref="Together"/> last.</summary>
     public IReadOnlyList<IGrouping<string, AnswerThere>> ByInfluence =>

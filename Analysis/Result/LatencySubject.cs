@@ -6,6 +6,8 @@ namespace FlowSim.Analysis.Result;
 /// <summary>Says whether an answer is about latency, and about which.</summary>
 internal static class LatencySubject
 {
+    public static readonly string[] BlockFinality = [ArrivalObserver.FinalP50.Name, ArrivalObserver.FinalP99.Name];
+
     private static readonly string[] OfClients = [ClientLatencies.Finality.Name, "tx-seal-p50"];
     private static readonly string[] OfBlocks = [ArrivalObserver.FinalP50.Name, ArrivalObserver.SealedP50.Name];
 

@@ -53,6 +53,10 @@ public static class Judgement
         : adjustedP <= Alpha ? sample.Mean < 0 ? Claim.Better : Claim.Worse
         : difference.Low > -margin && difference.High < margin ? Claim.Equivalent
         : Claim.Undecided;
+
+    /// <summary>A verdict's name in data files and baselines, so it must stay.</summary>
+    internal static string NameOf(Claim claim, bool isOfMost = false) => (isOfMost ? "mostly " : "")
+        + (claim is Claim.NotMeasured ? "not measured" : claim.ToString().ToLowerInvariant());
 }
 
 /// <summary>A verdict: how a parameter set compares with the baseline on one metric.</summary>

@@ -9,8 +9,6 @@ internal static class ShownMetrics
     /// <summary>Without <c>decides</c>, latencies fill Results up to so many metrics.</summary>
     private const int FewestUndecided = 2;
 
-    public static readonly string[] BlockFinality = [ArrivalObserver.FinalP50.Name, ArrivalObserver.FinalP99.Name];
-
     private static readonly string[] UsualInUpgrades =
         [WindowMetrics.Diverged.Name, WindowMetrics.Halted.Name, WindowMetrics.Paused.Name, WindowMetrics.Actions.Name];
 
@@ -22,7 +20,7 @@ internal static class ShownMetrics
     public static string[] Asked(ScenarioResult result) => result.Subject switch
     {
         // Clients' waits show the cost of a restart, which a block's finality may miss.
-        AnswerSubject.Price => [.. OfPrice(result).Except(BlockFinality)],
+        AnswerSubject.Price => [.. OfPrice(result).Except(LatencySubject.BlockFinality)],
         AnswerSubject.Impact when result.IsDisturbed => LatencySubject.OfImpact(result),
         var subject when subject.IsOfUpgrade() => OfUpgrade(result),
         _ => OfSets(result),
@@ -61,7 +59,7 @@ internal static class ShownMetrics
     /// <summary>What some set has measured of the price of an upgrade in which no node can diverge.</summary>
     public static string[] OfPrice(ScenarioResult result) =>
     [
-        .. BlockFinality.Concat([WindowMetrics.Paused.Name, WindowMetrics.Actions.Name])
+        .. LatencySubject.BlockFinality.Concat([WindowMetrics.Paused.Name, WindowMetrics.Actions.Name])
             .Where(metric => result.Sets.Any(set => result.Find(metric, set)?.Estimate is not null)),
     ];
 
@@ -102,7 +100,7 @@ internal static class ShownMetrics
     /// <summary>The p99 of each median, and the finality on the same clock.</summary>
     private static IEnumerable<string> LatenciesBeside(IReadOnlyList<string> metrics) => metrics
         .Select(name => name.Replace("-p50", "-p99"))
-        .Concat(metrics.Any(ClientLatencies.Has) ? [ClientLatencies.Finality.Name] : BlockFinality);
+        .Concat(metrics.Any(ClientLatencies.Has) ? [ClientLatencies.Finality.Name] : LatencySubject.BlockFinality);
 
     private static IEnumerable<string> Estimated(ScenarioResult result) =>
         result.Estimates.Concat(result.ClientFinality).Select(one => one.Metric);

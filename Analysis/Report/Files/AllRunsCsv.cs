@@ -9,38 +9,6 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A row of <c>all-runs.csv</c>.</summary>
-/// <param name="Key">Its scenario has the suffix of any condition or model variant.</param>
-/// <param name="Run">Null if the run has no result.</param>
-internal sealed record RunRow(RunKey Key, Measurement? Run)
-{
-    /// <summary>Null if the plan is not stored.</summary>
-    public RunSpec? Spec { get; init; }
-
-    public IReadOnlyList<FactorLevel> Factors { get; init; } = [];
-
-    /// <summary>The stage of a <c>tune</c> search; null outside one.</summary>
-    public string? Phase { get; init; }
-
-    /// <summary>Whether the run has no result because more nodes were faulty than the protocol tolerates.</summary>
-    public bool IsViolation { get; init; }
-
-    /// <summary>The simulated seconds until the run ended.</summary>
-    public double? Length { get; init; }
-
-    /// <summary>The probability of the run's condition.</summary>
-    public double? Chance { get; init; }
-
-    /// <summary>The run's part in a study of a rare cause.</summary>
-    public RareCauseCsv.WeightedRun? Weighted { get; init; }
-
-    /// <summary>Whether the seed was not chosen by its stratum; null unless the study has such seeds.</summary>
-    public bool? IsOrdinary { get; init; }
-
-    /// <summary>Null if no divergence rate counts the run.</summary>
-    public CountedRun? Counted { get; init; }
-}
-
 /// <summary>The tidy table of a scenario: a row for every run, and plain numbers in base units.</summary>
 internal static class AllRunsCsv
 {
@@ -73,9 +41,9 @@ internal static class AllRunsCsv
         new("chance", "The probability of the condition, if it has one. Weight each condition's mean by it.",
             row => row.Chance),
         new("stratum", "With a [rare cause](../rare-causes.md): `with-cause`, `without-cause` or `by-orderings`.",
-            row => row.Weighted?.Stratum is { } stratum ? NameOf(stratum) : null),
-        new("lost-nodes-min", RareCauseCsv.LostMin, row => row.Weighted?.LostNodes?.Min),
-        new("lost-nodes-max", "The most.", row => row.Weighted?.LostNodes?.Max),
+            row => row.Weighted?.Sample.Stratum is { } stratum ? NameOf(stratum) : null),
+        new("lost-nodes-min", RareCauseCsv.LostMin, row => row.Weighted?.Sample.LostNodes?.Min),
+        new("lost-nodes-max", "The most.", row => row.Weighted?.Sample.LostNodes?.Max),
         new("weight", "The share of all upgrades that the run stands for. A set's risk is the sum of `weight` times "
             + "the outcome; a plain mean would be far too high.", row => row.Weighted?.Weight),
         new("ordinary", "1 if the seed belongs to the plain random sample that controls the total.",

@@ -1,5 +1,4 @@
 using System.IO;
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
@@ -63,24 +62,14 @@ public static class RareCauseCsv
             { IsTimed = row.Risk.Outcome is RiskOutcome.IncorrectSeal });
 
     public static void WriteRuns(TextWriter text, RareCauseResult result) =>
-        CsvFormat.Write(text, RunColumns, 7, 7, Weighted(result));
-
-    internal static IEnumerable<WeightedRun> Weighted(RareCauseResult result) =>
-        from sample in result.Samples
-        let diverged = CasesOf(sample).Where(one => one.DivergedInWindow).ToLookup(one => one.Run)
-        from set in sample.Runs.GroupBy(run => run.Set)
-        let weight = result.WeightOf(sample) / set.Count()
-        from run in set
-        select new WeightedRun(
-            run, sample.Stratum, weight, diverged.Contains(run), diverged[run].Any(result.IsAttributed))
-        { LostNodes = sample.LostNodes };
+        CsvFormat.Write(text, RunColumns, 7, 7, RunWeight.AllIn(result).Select(run =>
+            new WeightedRun(run.Run, run.Sample.Stratum, run.Weight, run.HasDiverged, run.IsAttributed)
+            { LostNodes = run.Sample.LostNodes }));
 
     /// <summary>Writes <c>divergence-cases.csv</c> with the cases of all strata.</summary>
     public static void WriteCases(TextWriter text, RareCauseResult result) =>
-        DivergenceCasesCsv.Write(text, result.Samples.SelectMany(CasesOf));
-
-    private static IEnumerable<WindowedCase> CasesOf(StratumSample sample) =>
-        sample.Result.Arms.SelectMany(arm => arm.Cases);
+        DivergenceCasesCsv.Write(text, result.Samples.SelectMany(sample => sample.Result.Arms)
+            .SelectMany(arm => arm.Cases));
 
     private static ScreenedStratum? ScreenedOf(RareCauseResult result, StratumRisk risk) =>
         risk.LostNodes is { } lost ? result.Screening!.Of(lost) : null;

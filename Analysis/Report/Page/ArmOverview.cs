@@ -141,5 +141,5 @@ internal sealed class ArmOverview(ScenarioResult result)
     private Intervals? Differences() => DifferenceChart.Of(result, "Differences", result.Decides.Union(Prices));
 
     private Intervals? Price() => DifferenceChart.Of(result, "Price",
-        result.Subject is AnswerSubject.Price ? [.. Prices, .. ShownMetrics.BlockFinality] : Prices);
+        result.Subject is AnswerSubject.Price ? [.. Prices, .. LatencySubject.BlockFinality] : Prices);
 }

@@ -54,25 +54,12 @@ public static class CompareTable
 
     /// <summary>A verdict's name in files, prefixed with "mostly" if it is not about means.</summary>
     public static string Name(Judged judged) =>
-        judged.IsUnpaired ? ContrastText.Unpaired : Name(judged.Claim, judged.IsOfMost);
+        judged.IsUnpaired ? ContrastText.Unpaired : Judgement.NameOf(judged.Claim, judged.IsOfMost);
 
     /// <summary>The name of a verdict under a model variant.</summary>
-    public static string Name(AnswerThere there) => Name(there.Claim ?? Claim.NotMeasured, there.IsOfMost);
+    public static string Name(AnswerThere there) => there.VerdictName;
 
-    private static string Name(Claim claim, bool isOfMost) => (isOfMost ? "mostly " : "") + Name(claim);
-
-    public static string Name(Claim claim) => claim switch
-    {
-        Claim.NotMeasured => "not measured",
-        Claim.Incomplete => "incomplete",
-        Claim.Undecided => "undecided",
-        Claim.Identical => "identical",
-        Claim.Equivalent => "equivalent",
-        Claim.Better => "better",
-        Claim.Worse => "worse",
-        Claim.Differs => "differs",
-        _ => throw new ArgumentOutOfRangeException(nameof(claim)),
-    };
+    public static string Name(Claim claim) => Judgement.NameOf(claim);
 
     private static List<string> RowOf(JudgedMetric metric)
     {

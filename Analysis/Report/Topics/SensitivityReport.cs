@@ -10,10 +10,8 @@ public static partial class SensitivityText
 {
     /// <summary>A line for every verdict that a model variant reverses or may reverse.</summary>
     public static IEnumerable<string> Turns(string scenario, IEnumerable<VariedAnswer> answers) =>
-        from answer in answers
-        let reversal = SensitivityStatement.Reversal(SensitivityAnswer.Of(answer))
-        where reversal is not null
-        select $"{scenario}: {reversal}";
+        answers.Where(answer => answer.IsReversed)
+            .Select(answer => Change(scenario, SensitivityAnswer.Of(answer)).Text);
 
     /// <summary>Says how a challenge changes a verdict, also if it does not reach every set.</summary>
     internal static Prose Change(string scenario, SensitivityAnswer answer) => $"{scenario}: "
@@ -21,12 +19,7 @@ public static partial class SensitivityText
             ?? $"for {answer.Set}, it changes under a challenge, perhaps only because a set overrides it.");
 
     /// <summary>A value, with a plus sign if it is a positive difference.</summary>
-    public static string Number(VariedAnswer answer, Estimate figure)
-    {
-        string format = "F" + answer.Question.Metric.Decimals.ToString(CultureInfo.InvariantCulture);
-        string sign = answer.Question.Baseline is not null && figure.Value > 0 ? "+" : "";
-        return Bounded.Sign(figure.Bound) + sign + figure.Value.ToString(format, CultureInfo.InvariantCulture);
-    }
+    public static string Number(VariedAnswer answer, Estimate figure) => answer.Format(figure);
 }
 
 /// <summary>A CSV file with a row per metric, set and model variant.</summary>

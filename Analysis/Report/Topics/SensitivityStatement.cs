@@ -220,7 +220,7 @@ internal static class SensitivityStatement
         Claim.Differs => variant.Estimate?.Value > 0 ? "higher" : "lower",
         Claim.Undecided => "inconclusive",
         Claim.Incomplete => "censored",
-        var plain => CompareTable.Name(plain ?? Claim.NotMeasured),
+        var plain => Judgement.NameOf(plain ?? Claim.NotMeasured),
     };
 
     private static Prose Named<T>(T[] all, Func<T, Prose> name) => Prose.Join(", ", all.Take(MostNamed).Select(name))

@@ -140,6 +140,14 @@ public static partial class CutShort
         ProblemSearch.OfEarlyEnds(on).Select(problem => ProblemText.Line(problem, on.Scenario.Sets.Count > 1));
 }
 
+// Released API, replaced by the findings of a ScenarioResult.
+public static partial class BrokenChains
+{
+    public static IEnumerable<string> Lines(
+        Scenario scenario, IReadOnlyList<Measurement> runs, IReadOnlyList<(string Set, string What)> broken) =>
+        FindProblems(scenario, runs, broken).Select(problem => ProblemText.Line(problem, scenario.Sets.Count > 1));
+}
+
 // Released API, replaced by the overload of Add that takes a ScenarioOutcome.
 public sealed partial class PageReport
 {

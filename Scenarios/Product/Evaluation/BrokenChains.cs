@@ -1,24 +1,21 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>
-/// Reports halts, forks and invariant violations. They are printed before a scenario's other results.
-/// </summary>
-public static class BrokenChains
+/// <summary>Finds halts, forks and invariant violations.</summary>
+public static partial class BrokenChains
 {
-    /// <summary>One line per set and kind of failure, with its start time and number of runs.</summary>
+    /// <summary>One problem per set and kind of failure, with its start time and number of runs.</summary>
     /// <param name="runs">The scenario's cached runs.</param>
     /// <param name="broken">The set and message of each run that violated an invariant.</param>
-    public static IEnumerable<string> Lines(
+    internal static IEnumerable<ResultProblem> FindProblems(
         Scenario scenario, IReadOnlyList<Measurement> runs, IReadOnlyList<(string Set, string What)> broken) =>
-        ProblemSearch.OfChains(scenario, [.. runs.Select(run => WithClock(scenario, run))], broken, runs)
-            .Select(problem => ProblemText.Line(problem, scenario.Sets.Count > 1));
+        ProblemSearch.OfChains(scenario, [.. runs.Select(run => WithClock(scenario, run))], broken, runs);
 
     /// <summary>
     /// Whether the runs fail the command. A fork always does. A halt does too, except in maps, grids, upgrade studies

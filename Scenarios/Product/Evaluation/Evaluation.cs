@@ -42,7 +42,7 @@ internal static class Evaluation
         AnswerSubject? subject = on.Scenario.Subject?.Value;
         string[] named = [.. on.ExpectedMetrics, .. metrics ?? [], .. RuleEvaluation.Price(on)];
         bool comparesLatencies = subject is AnswerSubject.Price && on.Scenario.Compression is null;
-        string[] added = comparesLatencies ? [.. ShownMetrics.BlockFinality.Except(named)] : [];
+        string[] added = comparesLatencies ? [.. LatencySubject.BlockFinality.Except(named)] : [];
         ScenarioOutcome common = CommonOutcome(on, SetEvaluation.KindOf(judged));
         ResultProblem[] reversals = [.. Reversals(on, judged)];
         ScenarioResult result = SetEvaluation.AddedTo(common.Result, judged, [.. named, .. added]);
@@ -231,7 +231,7 @@ internal static class Evaluation
 
     private static IEnumerable<ResultProblem> Reversals(OnRecord runs, JudgedStudy judged) =>
         from answer in judged.Challenged
-        where IsReversed(answer) || IsReversedAsRun(runs, answer)
+        where answer.IsReversed || IsReversedAsRun(runs, answer)
         let challenged = SensitivityAnswer.Of(answer)
         select new ResultProblem(ProblemKind.VerdictReversed, 0, 0)
         {
@@ -241,11 +241,9 @@ internal static class Evaluation
             Detail = SensitivityText.Change(runs.Scenario.Name, challenged).Text,
         };
 
-    private static bool IsReversed(VariedAnswer answer) => SensitivityText.Turns("", [answer]).Any();
-
     /// <summary>A challenge that misses a set supports no claim, but must not pass if the verdict changes.</summary>
     private static bool IsReversedAsRun(OnRecord runs, VariedAnswer answer) =>
         answer.Others.Any(other => other.IsUntested)
         && runs.Challenged(run => run with { EscapesVariant = false })
-            .Any(asRun => asRun.Question == answer.Question && IsReversed(asRun));
+            .Any(asRun => asRun.Question == answer.Question && asRun.IsReversed);
 }

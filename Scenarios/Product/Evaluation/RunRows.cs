@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
@@ -27,7 +26,7 @@ internal static class RunRows
         ILookup<RunKey, CountedRun> counted = on.Others.Prepend(on).Select(there => there.Divergence)
             .Concat(rare?.Samples.Select(sample => sample.Result) ?? []).SelectMany(rates => rates?.Arms ?? [])
             .SelectMany(arm => arm.Counted).ToLookup(run => run.Key);
-        var weighted = (rare is null ? [] : RareCauseCsv.Weighted(rare)).ToDictionary(one => one.Run);
+        var weighted = (rare is null ? [] : RunWeight.AllIn(rare)).ToDictionary(one => one.Run);
         IReadOnlySet<ulong>? ordinary = on.Scenario.Strata?.Ordinary is { Count: > 0 } some ? some : null;
         return
         [

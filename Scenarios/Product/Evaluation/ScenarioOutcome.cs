@@ -55,11 +55,6 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, ReportKind Report,
     /// <summary>The run that is most worth replaying; null for none.</summary>
     public RunKey? Example { get; init; }
 
-    /// <summary>The runs for the controller chart; null without per-view data. If one seed was requested, that seed is
-    /// shown.</summary>
-    public ControllerRuns? Controller => ControllerRuns.Of(Cruise?.Recovering ?? RunsWithSpecs,
-        On?.Asked?.Select(key => key.Seed).Distinct().ToArray() is [var only] ? only : null);
-
     /// <summary>The runs of the base case, with their inputs if those are known.</summary>
     public IEnumerable<(Measurement Run, RunSpec? Spec)> RunsWithSpecs
     {
@@ -69,16 +64,6 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, ReportKind Report,
             return Runs.Select(run => (run, specs.GetValueOrDefault(run.Key)));
         }
     }
-
-    /// <summary>Null unless the charts show the schedule, and the runs have per-view data.</summary>
-    public CruiseCharts? Cruise =>
-        CruiseMetrics.ShowsSchedule(Result) && On is { HasViews: true } on ? new CruiseCharts(on, Result.Sets) : null;
-
-    /// <summary>The result with the Answer that the reports print.</summary>
-    public ScenarioResult WithAnswer() => ResultText.WithAnswer(Result);
-
-    /// <inheritdoc cref="AnswerContext.Story"/>
-    public RunStory? Story => On is not null && ResultsTable.IsStory(Result) ? new PlayedRuns(this).First?.Story : null;
 
     public string ReportFile => $"{Report.ToString().ToLowerInvariant()}.md";
 

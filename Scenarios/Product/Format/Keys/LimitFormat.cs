@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
-using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
@@ -62,7 +61,7 @@ public sealed record WrittenLimit(Limit Limit, Place At, YamlScalar? Than, IRead
         Refuse("set", [.. ((YamlScalar?[])[Set, Than]).OfType<YamlScalar>()], sets);
         if (Than is not null && Than.Text == Set?.Text)
             throw Than.At.Error($"'{Than.Text}' would be compared with itself; name another set under 'set' or 'than'");
-        Refuse("condition", In, [CostTable.Calm, .. scenario.Conditions.Select(condition => condition.Name.Text)]);
+        Refuse("condition", In, [JudgedThere.Calm, .. scenario.Conditions.Select(condition => condition.Name.Text)]);
     }
 
     private static void Refuse(string what, IReadOnlyList<YamlScalar> named, string[] all)

@@ -94,8 +94,9 @@ internal sealed class CurrentResults(
                 KeepAcceptedMisses(challenge.Scenario);
             if (on.Scenario.Challenge.Count > 0 && on.Completed.Count > 0)
             {
-                turned.AddRange(on.Judged.Challenged.SelectMany(answer => SensitivityText.Turns(on.Scenario.Name,
-                    [answer]).Select(line => (on.Scenario.Name, ReversalKey.Of(on.Scenario.Name, answer), line))));
+                string name = on.Scenario.Name;
+                turned.AddRange(on.Judged.Challenged.Where(answer => answer.IsReversed).Select(answer =>
+                    (name, ReversalKey.Of(name, answer), SensitivityText.Turns(name, [answer]).Single())));
             }
 
             if (SavedSearch.Find(run.Out, file, on.Scenario) is { } search

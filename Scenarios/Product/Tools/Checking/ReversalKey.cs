@@ -1,11 +1,10 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Report;
 
 namespace FlowSim.Scenarios.Checking;
 
 /// <summary>Formats the line by which a baseline records that a model variant reverses a verdict.</summary>
 /// <remarks>Baselines of earlier releases contain these lines, which are compared as text, so the format is fixed.
-/// Users see <see cref="SensitivityText.Turns"/> instead.</remarks>
+/// Users see a sentence instead.</remarks>
 internal static class ReversalKey
 {
     private const int MostNamed = 3;
@@ -15,20 +14,20 @@ internal static class ReversalKey
     {
         List<string> turns = [];
         if (answer.Turned.Count > 0)
-            turns.Add($"turns to {Named(answer.Turned, world => $"{CompareTable.Name(world)} with {world.Name}")}");
+            turns.Add($"turns to {Named(answer.Turned, world => $"{world.VerdictName} with {world.Name}")}");
         if (answer.MayTurn.Count > 0)
             turns.Add($"may turn with {Named(answer.MayTurn, world => $"{world.Name} ({SoFar(answer, world)})")}");
-        return $"{scenario}: {answer.Question.Text}: {CompareTable.Name(answer.Assumed)} {string.Join("; it ", turns)}";
+        return $"{scenario}: {answer.Question.Text}: {answer.Assumed.VerdictName} {string.Join("; it ", turns)}";
     }
 
     private static string SoFar(VariedAnswer answer, AnswerThere there)
     {
-        if (there is not { Figure: { } figure, Mean: { } mean }) return CompareTable.Name(there);
+        if (there is not { Figure: { } figure, Mean: { } mean }) return there.VerdictName;
         string unit = answer.Question.Metric.Unit;
         return figure.Value * mean.Value < 0
-            ? $"typically {SensitivityText.Number(answer, figure)} {unit} so far, in the mean "
-                + $"{SensitivityText.Number(answer, figure with { Value = mean.Value })} {unit}"
-            : $"{SensitivityText.Number(answer, figure)} {unit} so far";
+            ? $"typically {answer.Format(figure)} {unit} so far, in the mean "
+                + $"{answer.Format(figure with { Value = mean.Value })} {unit}"
+            : $"{answer.Format(figure)} {unit} so far";
     }
 
     private static string Named(IReadOnlyList<AnswerThere> worlds, Func<AnswerThere, string> name) =>

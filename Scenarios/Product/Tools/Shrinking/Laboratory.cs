@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Text;
 using System.Threading;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
 using FlowSim.Oracles;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
@@ -164,7 +165,8 @@ public sealed record Attempt(YamlMapping Scenario, PlannedRun Run, Ending Ending
         { Broken: { } broken } => Failure.Of(broken).Line,
         { Record: { } record } when Symptom is Symptom.Missed =>
             MissedLine(RunCompletion.CompleteAlone(Run, record).Measurement),
-        _ => BrokenChains.Lines(Run.Scenario, [Ending.Record!.Measurement], []).First(),
+        _ => ProblemText.Line(BrokenChains.FindProblems(Run.Scenario, [Ending.Record!.Measurement], []).First(),
+            namesSet: Run.Scenario.Sets.Count > 1),
     };
 
     private string MissedLine(Measurement run)

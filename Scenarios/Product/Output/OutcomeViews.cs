@@ -1,0 +1,30 @@
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>What several exporters derive from an outcome.</summary>
+internal static class OutcomeViews
+{
+    extension(ScenarioOutcome outcome)
+    {
+        /// <summary>The runs for the controller chart; null without per-view data. If one seed was requested, that seed
+        /// is shown.</summary>
+        public ControllerRuns? Controller => ControllerRuns.Of(outcome.Cruise?.Recovering ?? outcome.RunsWithSpecs,
+            outcome.On?.Asked?.Select(key => key.Seed).Distinct().ToArray() is [var only] ? only : null);
+
+        /// <summary>Null unless the charts show the schedule, and the runs have per-view data.</summary>
+        public CruiseCharts? Cruise =>
+            CruiseMetrics.ShowsSchedule(outcome.Result) && outcome.On is { HasViews: true } runs
+                ? new CruiseCharts(runs, outcome.Result.Sets)
+                : null;
+
+        /// <inheritdoc cref="AnswerContext.Story"/>
+        public RunStory? Story => outcome.On is not null && ResultsTable.IsStory(outcome.Result)
+            ? new PlayedRuns(outcome).First?.Story
+            : null;
+
+        /// <summary>The result with the Answer that the reports print.</summary>
+        public ScenarioResult WithAnswer() => ResultText.WithAnswer(outcome.Result);
+    }
+}
