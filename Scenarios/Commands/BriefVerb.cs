@@ -229,12 +229,12 @@ internal static class BriefVerb
 
     private static string ProfileOf(string name)
     {
-        string[] worlds = [.. Profile.BuiltIn.Where(profile =>
+        string[] usable = [.. Profile.BuiltIn.Where(profile =>
             Profile.Read(InputFile.BuiltIn("Profiles", $"{profile}.yaml")).World.Find("pipeline") is not null)];
-        return worlds.Contains(name)
+        return usable.Contains(name)
             ? name
             : throw new ScenarioException(
-                $"--profile: '{name}' is not a built-in profile with all five roles; {Nearest.Allowed(name, worlds)}");
+                $"--profile: '{name}' is not a built-in profile with all five roles; {Nearest.Allowed(name, usable)}");
     }
 
     /// <summary>The epoch in which the upgrade takes place; null if not given.</summary>

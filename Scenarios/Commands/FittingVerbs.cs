@@ -97,17 +97,17 @@ internal static class FittingVerbs
         verb.SetAction(parsed =>
         {
             string[] data = parsed.GetRequiredValue(files);
-            string folder = parsed.GetRequiredValue(making.Results), world = parsed.GetRequiredValue(profile);
+            string folder = parsed.GetRequiredValue(making.Results), given = parsed.GetRequiredValue(profile);
             string name = Path.GetFileNameWithoutExtension(data[0]);
             RunOptions options = making.Of(
                 parsed, Path.Combine(folder, $"{name}-relived.yaml"), new Selection(null, null, null));
             string? other = parsed.GetValue(flags);
             if (other is not null) Flags.Shape.Check(new YamlScalar(new Place(flags.Name, 1, 1), other, true));
-            string named = ProfileName.IsPath(world) ? Path.GetRelativePath(folder, world).Replace('\\', '/') : world;
+            string named = ProfileName.IsPath(given) ? Path.GetRelativePath(folder, given).Replace('\\', '/') : given;
             using Interruption interruption = new();
             string command = CommandLine.AsTyped(parsed);
             int times = (int)CommandLine.Number(seeds.Name, parsed.GetValue(seeds), 1, 1000, other is null ? 3 : 8);
-            return new ReliveCommand(data, (named, ProfileOf(world)), other, times, options, output, error, columns)
+            return new ReliveCommand(data, (named, ProfileOf(given)), other, times, options, output, error, columns)
                 .Run(command, interruption.Token);
         });
         return verb;

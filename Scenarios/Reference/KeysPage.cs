@@ -15,7 +15,7 @@ internal sealed class KeysPage
         marked "Only if" has no effect otherwise. For an introduction, see [Describe a network](../write-a-scenario.md).
         """);
 
-    private readonly YamlMapping world = Profile.Read(InputFile.BuiltIn("Profiles", "mainnet-2025.yaml")).World;
+    private readonly YamlMapping sections = Profile.Read(InputFile.BuiltIn("Profiles", "mainnet-2025.yaml")).World;
     private readonly Dictionary<Shape, string> headings = [];
     private readonly Dictionary<Field, string> told = [];
     private readonly HashSet<Shape> written = [];
@@ -41,7 +41,7 @@ internal sealed class KeysPage
         keys.page.Heading("Built-in profiles");
         keys.page.Line("Node counts by role. Each profile's file gives the sources of its values.");
         keys.page.Table(["profile", .. NodesFormat.Roles.Select(role => role.Name), "description"],
-            Profile.BuiltIn.Select(WorldRow));
+            Profile.BuiltIn.Select(ProfileRow));
         return keys.page.ToString();
     }
 
@@ -55,7 +55,7 @@ internal sealed class KeysPage
         page.Line(string.Join('\n', inputs.Select(input => $"- `{input.Path}`")));
     }
 
-    private static string[] WorldRow(string profile)
+    private static string[] ProfileRow(string profile)
     {
         YamlMapping file = (YamlMapping)YamlText.Parse(InputFile.BuiltIn("Profiles", $"{profile}.yaml"));
         YamlMapping nodes = (YamlMapping)file.Find(WorldFormat.Nodes.Key)!;
@@ -105,7 +105,7 @@ internal sealed class KeysPage
             foreach (Shape inner in Sections(field.Shape))
             {
                 if (written.Add(inner))
-                    Write(inner, section == ScenarioFormat.File ? world : Under(profile, field));
+                    Write(inner, section == ScenarioFormat.File ? sections : Under(profile, field));
             }
         }
     }

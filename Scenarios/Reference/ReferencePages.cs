@@ -40,7 +40,7 @@ public static class ReferencePages
 internal static class ChecksPage
 {
     /// <summary>A scenario that enables every invariant check.</summary>
-    private const string World = """
+    private const string ScenarioWithAllChecks = """
         format: 2
         scenarios:
           - name: checks
@@ -62,7 +62,7 @@ internal static class ChecksPage
             simulation. A violation ends the run with a message that begins with the name of the check, the time, the
             node and the view. See also [Exit codes](commands.md#exit-codes).
             """);
-        RunSpec all = Plan.Of(ScenarioFile.Of("checks", World))[0].Spec;
+        RunSpec all = Plan.Of(ScenarioFile.Of("checks", ScenarioWithAllChecks))[0].Spec;
         HashSet<string> told = [];
         Write("Consensus", all with { Protocol = null, Pipeline = null });
         Write("Epochs and the protocol state", all with { Pipeline = null });

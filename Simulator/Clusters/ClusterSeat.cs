@@ -16,7 +16,7 @@ public sealed class ClusterSeat
     private readonly Audience members;
     private readonly TimerKind viewTimer;
     private readonly TimerKind syncTimer;
-    private readonly ClusterNoticeCache words;
+    private readonly ClusterNoticeCache noticeCache;
     private readonly Effects meant;
 
     /// <param name="self">The node's signing identity.</param>
@@ -31,8 +31,8 @@ public sealed class ClusterSeat
         Epoch = commons.Plan.EpochOf(disk.Cluster);
         Chain = new ClusterChain(disk.Cluster, commons, main, store, disk);
         members = Audience.Of(disk.Cluster);
-        words = commons.WordsOf(disk.Cluster);
-        meant = words.Meant;
+        noticeCache = commons.NoticeCacheOf(disk.Cluster);
+        meant = noticeCache.Meant;
         bool isEven = Epoch % 2 == 0;
         viewTimer = isEven ? TimerKind.EvenClusterView : TimerKind.OddClusterView;
         syncTimer = isEven ? TimerKind.EvenClusterSync : TimerKind.OddClusterSync;
@@ -112,7 +112,7 @@ public sealed class ClusterSeat
         switch (effect.Kind)
         {
             case EffectKind.Report when effect.Payload is not Notice.Pledged:
-                into.Report(words.Of((Notice)effect.Payload!));
+                into.Report(noticeCache.Of((Notice)effect.Payload!));
                 break;
             case EffectKind.Send:
                 into.Send(effect.To, Enveloped(effect));

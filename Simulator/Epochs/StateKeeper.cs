@@ -25,7 +25,7 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
     private readonly NodeId self;
     private readonly DkgPart? dkg;
     private readonly EpochCommittees committees;
-    private readonly SnapshotServer? desk;
+    private readonly SnapshotServer? snapshotServer;
     private readonly Disk found;
     private readonly BlockStates states;
     private readonly SealedBeacons beacons;
@@ -52,7 +52,7 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
         peers = new KnownPeers(ejection, ((KeyValueSnapshot)states.Final).Epochs);
         beacons = start.Beacons ?? new SealedBeacons();
         if (start.Roster.RoleOf(start.Self) == Role.Access)
-            desk = new SnapshotServer(start.Ledger, beacons, spec.Knowledge);
+            snapshotServer = new SnapshotServer(start.Ledger, beacons, spec.Knowledge);
     }
 
     public object? Saved
@@ -83,7 +83,7 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
     {
         if (message is Message.Pipeline.SnapshotRequest request)
         {
-            desk?.Answer(from, request, into);
+            snapshotServer?.Answer(from, request, into);
             return;
         }
 
@@ -105,7 +105,7 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
 
     public Worth WorthOf(Message message) => message switch
     {
-        Message.Pipeline.SnapshotRequest => desk is null ? Worth.NothingEver : Worth.Reading,
+        Message.Pipeline.SnapshotRequest => snapshotServer is null ? Worth.NothingEver : Worth.Reading,
         Message.Pipeline.DkgShare or Message.Pipeline.ContractAnswer =>
             parts.Length == 0 ? Worth.NothingEver : Worth.Reading,
         _ => role.WorthOf(message),

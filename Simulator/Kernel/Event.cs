@@ -120,7 +120,7 @@ public sealed class Agenda(IEventQueue queue)
     public long Pushed { get; private set; }
 
     /// <summary>Where <c>Offer</c> may put events instead of the queue; null if all events are queued.</summary>
-    internal IQueueBypass? Aside { get; set; }
+    internal IQueueBypass? Bypass { get; set; }
 
     /// <summary>Adds an event to the queue.</summary>
     /// <param name="node">The target node.</param>
@@ -134,11 +134,11 @@ public sealed class Agenda(IEventQueue queue)
         Enqueue(at, Event.OrderOf(kind, Pushed++, node, from, isByNode), node, from, payload);
     }
 
-    /// <summary>Adds an event, which bypasses the queue if the <see cref="Aside"/> takes it.</summary>
+    /// <summary>Adds an event, which bypasses the queue if the <see cref="Bypass"/> takes it.</summary>
     internal void Offer(SimTime at, EventClass kind, int node, int from, object payload, bool isByNode)
     {
         ulong order = Event.OrderOf(kind, Pushed++, node, from, isByNode);
-        if (Aside?.TryTake(new Event(at, order, node, from, payload)) == true) return;
+        if (Bypass?.TryTake(new Event(at, order, node, from, payload)) == true) return;
         if (at < Now) ThrowTooEarly(kind);
         Enqueue(at, order, node, from, payload);
     }

@@ -47,7 +47,7 @@ internal sealed class TimeoutInboxes : IQueueBypass, IGatherer
         SimDuration shortest = spec.ImageParameters.Concat(spec.AgreedParameters).Append(spec.Parameters)
             .Min(parameters => parameters.Pacemaker.MinTimeout);
         entries = new ViewEntries(shortest - SimDuration.FromMilliseconds(1) - processing.LongestTimeoutCheck);
-        agenda.Aside = this;
+        agenda.Bypass = this;
     }
 
     /// <summary>The earliest time at which any node's deferred timeout objects must be processed, before other events

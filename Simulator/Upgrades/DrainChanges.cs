@@ -124,7 +124,7 @@ internal sealed class DrainChanges(
         context.Restarts.Rework(now, node, []);
     }
 
-    private SimTime DueAt(SimTime now, int node) => now + context.Reactions.Response(node, FirstOccasion + changes);
+    private SimTime DueAt(SimTime now, int node) => now + context.Delays.Response(node, FirstOccasion + changes);
 
     private void Report(SimTime now, DrainStep step, int node) =>
         context.Report(now, node, new Notice.Draining(step, Height));

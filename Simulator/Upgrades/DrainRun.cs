@@ -86,7 +86,7 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
         }
 
         executors[node].HasExited = true;
-        context.Restarts.StartAfter(context.Reactions.SwapDelay(node, context.Installations.OnDisk(node)), now, node);
+        context.Restarts.StartAfter(context.Delays.SwapDelay(node, context.Installations.OnDisk(node)), now, node);
         return true;
     }
 
@@ -125,7 +125,7 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
             executors[node].IsAutomatic = place < drain.AutoUpgrades;
             if (!context.Restarts.IsUp(node)) continue;
             context.Give(now, node, new Order.Stop(StopCause.Crash));
-            context.Restarts.StartAfter(context.Reactions.Downtime(node), now, node);
+            context.Restarts.StartAfter(context.Delays.Downtime(node), now, node);
         }
     }
 
@@ -211,7 +211,7 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
             executors[node].IsReleased = true;
             context.Give(now, node, new Order.Stop(StopCause.Outdated));
             if (!isUp) releases.Stopped(now, node, IsNew);
-            Busy(now + context.Reactions.SwapDelay(node, Release.Image));
+            Busy(now + context.Delays.SwapDelay(node, Release.Image));
         }
     }
 

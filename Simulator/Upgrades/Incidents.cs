@@ -15,7 +15,7 @@ internal sealed class Incidents
     private readonly Watch[] watches;
     private readonly Installations installations;
     private readonly ChainView chain;
-    private readonly OperatorDelays reactions;
+    private readonly OperatorDelays delays;
 
     /// <summary>The logs that scripted recoveries read. The runbook has its own.</summary>
     private readonly NodeLogs logs;
@@ -35,13 +35,13 @@ internal sealed class Incidents
     public Incidents(OperatorContext context, RunbookRun? runbook)
     {
         (this.context, installations, chain) = (context, context.Installations, context.Chain);
-        (reactions, this.runbook) = (context.Reactions, runbook);
+        (delays, this.runbook) = (context.Delays, runbook);
         IReadOnlyList<RecoveryPlan> plans = runbook is null ? context.Spec.Recoveries : [context.Spec.Runbook!.Alert];
         watches = [.. plans.Select((plan, index) => new Watch(plan, index))];
         isSeenTo = new bool[context.Nodes.Count];
         logs = new NodeLogs(plan: null, installations, context.Nodes.Count);
         rollBack = new RollBackDiagnosis(context, logs);
-        if (context.Spec.Strategy.Spork is { } plan) spork = (plan.At, plan.At + plan.Preparation + reactions.Usual);
+        if (context.Spec.Strategy.Spork is { } plan) spork = (plan.At, plan.At + plan.Preparation + delays.Usual);
     }
 
     /// <summary>The drain, whose planned stall is not an incident; null for none.</summary>
@@ -124,13 +124,13 @@ internal sealed class Incidents
     {
         int incident = count++;
         context.Report(now, node, new Notice.IncidentNoticed(incident));
-        return (incident, now + reactions.Diagnosis(watch.Plan.Diagnosis, incident));
+        return (incident, now + delays.Diagnosis(watch.Plan.Diagnosis, incident));
     }
 
     private void Open(SimTime now, Watch watch, int[] nodes)
     {
         (int incident, SimTime known) = Alert(now, watch, nodes[0]);
-        watch.OpenUntil = known + watch.Plan.Steps.Max(step => step.After) + reactions.Usual + watch.Plan.For;
+        watch.OpenUntil = known + watch.Plan.Steps.Max(step => step.After) + delays.Usual + watch.Plan.For;
         OpenActions.Entry action = context.Actions.Open(nodes[0], new OperatorAction(ActionKind.Recovery, watch.Index));
         context.Attend(known, nodes[0], due =>
         {
@@ -154,7 +154,7 @@ internal sealed class Incidents
                 context.Actions.Open(node, new OperatorAction(ActionKind.RecoveryStep, watch.Index, step.Index))))];
         foreach (SimDuration after in left.Select(duty => duty.Step.After).Distinct())
         {
-            SimTime responds = now + after + reactions.Response(node, incident);
+            SimTime responds = now + after + delays.Response(node, incident);
             context.Attend(responds, node, at => context.Late.WhenPresent(at, node, due =>
             {
                 List<Duty> duties = left.FindAll(duty => duty.Step.After == after);

@@ -89,7 +89,7 @@ public sealed class OperatedNode
     public bool AutoRestart { get; set; } = true;
 
     /// <summary>This node's draw of the scenario's <c>swap-delay</c>, which all sets of a seed share.</summary>
-    public TimeSpan SwapDelay => Operators.SpanOf(context.Reactions.SwapDelay(Index, run.Rollout.Image));
+    public TimeSpan SwapDelay => Operators.SpanOf(context.Delays.SwapDelay(Index, run.Rollout.Image));
 
     internal int Index { get; }
 

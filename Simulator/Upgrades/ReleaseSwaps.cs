@@ -76,7 +76,7 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
         Close(swap);
         Skip(now, swap, SkipReason.ImageOnDisk);
         if (context.Restarts.IsUp(node) || context.Restarts.DueAt(node) != swap.Due) return;
-        SimDuration downtime = context.Reactions.Downtime(node);
+        SimDuration downtime = context.Delays.Downtime(node);
         if (now + downtime < swap.Due) context.Restarts.StartAfter(downtime, now, node);
     }
 
@@ -84,7 +84,7 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
     private void Restart(SimTime now, int node, Swap? swap)
     {
         if (swap is not null) Skip(now, swap, SkipReason.ImageOnDisk);
-        context.Restarts.StartAfter(context.Reactions.Downtime(node), now, node);
+        context.Restarts.StartAfter(context.Delays.Downtime(node), now, node);
     }
 
     /// <summary>Schedules an image swap. The operator's delay starts once the image is available.</summary>
@@ -95,7 +95,7 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
             && context.Nodes[swap.Node].Role is Role.Execution or Role.Verification) from = SimTime.Max(from, fix);
         waiting[swap.Node] = swap;
         swap.Open = context.Actions.Open(swap.Node, swap.Action);
-        swap.Due = from + context.Reactions.SwapDelay(swap.Node, swap.Image);
+        swap.Due = from + context.Delays.SwapDelay(swap.Node, swap.Image);
         context.Restarts.StartAfter(swap.Due - now, now, swap.Node, (due, starts) => Install(due, swap, starts));
     }
 

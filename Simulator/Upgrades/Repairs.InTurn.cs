@@ -55,7 +55,7 @@ internal sealed partial class Repairs
         foreach (Role role in (Role[])[Role.Execution, Role.Verification])
         {
             int[] ready = Array.FindAll(due, node =>
-                context.Nodes[node].Role == role && calledAt + context.Reactions.Response(node, occasion) <= now);
+                context.Nodes[node].Role == role && calledAt + context.Delays.Response(node, occasion) <= now);
             foreach (int node in turns.Next(now, role, ready)) TakeTurn(now, node);
         }
 

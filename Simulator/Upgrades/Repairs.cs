@@ -250,7 +250,7 @@ internal sealed partial class Repairs(
     /// that time, and restarts it unless <c>isHeld</c>. If <c>orders</c> returns null, the node is left
     /// untouched.</summary>
     private void Act(SimTime now, int node, Func<SimTime, Order[]?> orders, bool isHeld = false) =>
-        ActAt(now + context.Reactions.Response(node, occasion), node, orders, isHeld);
+        ActAt(now + context.Delays.Response(node, occasion), node, orders, isHeld);
 
     /// <param name="keepsLog">Whether the node keeps its results, so that what its log says of them stays true.</param>
     private void ActAt(SimTime at, int node, Func<SimTime, Order[]?> orders, bool isHeld = false, bool keepsLog = false)

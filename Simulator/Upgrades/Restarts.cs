@@ -8,7 +8,7 @@ internal sealed class Restarts
     /// advances.</summary>
     private const int MostAtOnce = 10;
 
-    private readonly OperatorDelays reactions;
+    private readonly OperatorDelays delays;
     private readonly Func<int, SimTime, bool> canStart;
     private readonly Action<SimTime, int, Order> give;
     private readonly int[] planned;
@@ -28,9 +28,9 @@ internal sealed class Restarts
     /// <param name="canStart">Whether a node can start at a given time.</param>
     /// <param name="give">Schedules an order for a node.</param>
     public Restarts(
-        int nodes, OperatorDelays reactions, Func<int, SimTime, bool> canStart, Action<SimTime, int, Order> give)
+        int nodes, OperatorDelays delays, Func<int, SimTime, bool> canStart, Action<SimTime, int, Order> give)
     {
-        (this.reactions, this.canStart, this.give) = (reactions, canStart, give);
+        (this.delays, this.canStart, this.give) = (delays, canStart, give);
         (planned, isUp, lastStart, due) = (new int[nodes], new bool[nodes], new SimTime[nodes], new SimTime[nodes]);
         (startsThen, lastStop, offlineUntil) = (new int[nodes], new SimTime[nodes], new SimTime[nodes]);
     }
@@ -93,7 +93,7 @@ internal sealed class Restarts
     public void Rework(SimTime now, int node, IReadOnlyList<Order> orders, SimDuration? downtime = null)
     {
         Hold(now, node, orders);
-        StartAfter(downtime ?? reactions.Downtime(node), now, node);
+        StartAfter(downtime ?? delays.Downtime(node), now, node);
     }
 
     /// <summary>Schedules the return from an outage. Any other start of the node waits for it.</summary>
@@ -166,7 +166,7 @@ internal sealed class Announcements(Installations installations, int nodes)
 /// <param name="Report">Emits a trace event.</param>
 internal sealed record OperatorContext(
     UpgradeSpec Spec, IReadOnlyList<NodeSpec> Nodes, Installations Installations, ChainView Chain,
-    OperatorDelays Reactions, Restarts Restarts, Action<SimTime, int, Order> Give,
+    OperatorDelays Delays, Restarts Restarts, Action<SimTime, int, Order> Give,
     Action<SimTime, int, Notice> Report)
 {
     public Announcements Announcements { get; } = new(Installations, Nodes.Count);
@@ -220,13 +220,13 @@ internal sealed record OperatorContext(
         ILookup<bool, int> absent = Enumerable.Range(0, Nodes.Count).ToLookup(Late.IsAbsent);
         foreach (int node in absent[false]) Give(now, node, new Order.Install(imageOf(node)));
         foreach (int node in absent[false])
-            Restarts.StartAfter(preparation + Reactions.SwapDelay(node, imageOf(node)), now, node);
+            Restarts.StartAfter(preparation + Delays.SwapDelay(node, imageOf(node)), now, node);
         foreach (int node in absent[true])
         {
             int image = imageOf(node);
             Restarts.Hold(now, node, []);
             Late.WhenPresent(now, node, back => Restarts.Rework(back, node, [new Order.Install(image)],
-                SimTime.Max(back, now + preparation) - back + Reactions.Downtime(node)));
+                SimTime.Max(back, now + preparation) - back + Delays.Downtime(node)));
         }
     }
 }

@@ -105,7 +105,7 @@ internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context
         {
             if (!context.Restarts.IsUp(node)) return;
             context.Give(now, node, new Order.Stop(StopCause.Crash));
-            context.Restarts.StartAfter(context.Reactions.Downtime(node), now, node);
+            context.Restarts.StartAfter(context.Delays.Downtime(node), now, node);
             return;
         }
 

@@ -33,7 +33,7 @@ public sealed class BlockIntervals : IPublishedFigures
 
     public Func<FamilyResult> Prepare(Workbench bench)
     {
-        (string World, Func<double[][]> Runs)[] worlds =
+        (string Name, Func<double[][]> Runs)[] models =
         [
             ("KI 0.6", Runs(bench, "0.6")),
             ("block validation", Runs(bench, "0.6",
@@ -42,7 +42,7 @@ public sealed class BlockIntervals : IPublishedFigures
             ("North America, 10 ms per hop", Runs(bench, "0.6", $"{NorthAmerica}, gossip-hop: 10ms")),
             ("KI 0.06", Runs(bench, "0.06")),
         ];
-        return () => Compare([.. worlds.Select(world => (world.World, world.Runs()))]);
+        return () => Compare([.. models.Select(model => (model.Name, model.Runs()))]);
     }
 
     /// <summary>Seconds between consecutive mainnet blocks.</summary>
@@ -55,10 +55,10 @@ public sealed class BlockIntervals : IPublishedFigures
             .Select(pair => pair.Second.At - pair.First.At)];
     }
 
-    private static FamilyResult Compare((string World, double[][] Runs)[] worlds)
+    private static FamilyResult Compare((string Name, double[][] Runs)[] models)
     {
         double[] measured = OfMainnet();
-        double[][] shipped = worlds[0].Runs;
+        double[][] shipped = models[0].Runs;
         MeasuredQuantity quantity = new("mainnet", "time between blocks");
         return new FamilyResult(
         [
@@ -74,8 +74,8 @@ public sealed class BlockIntervals : IPublishedFigures
             + "effect as longer distances. Nor does it tell vote verification at the next leader from block "
             + "validation at the receivers.",
             "",
-            $"| time between blocks, s | mainnet | {string.Join(" | ", worlds.Select(world => world.World))} |",
-            $"|---|---|{string.Concat(worlds.Select(_ => "---|"))}",
+            $"| time between blocks, s | mainnet | {string.Join(" | ", models.Select(model => model.Name))} |",
+            $"|---|---|{string.Concat(models.Select(_ => "---|"))}",
             Row("standard deviation", Deviation),
             .. ((int[])[10, 25, 50, 75, 90]).Select(percent =>
                 Row(FormattableString.Invariant($"p{percent}"), intervals => At(intervals, percent))),
@@ -86,7 +86,7 @@ public sealed class BlockIntervals : IPublishedFigures
                 (SmallSamples.StandardError(measured, figure), measured.Length));
 
         string Row(string what, Func<double[], double> figure) => $"| {what} | {Text(figure(measured))} | "
-            + $"{string.Join(" | ", worlds.Select(world => Text(world.Runs.Average(figure))))} |";
+            + $"{string.Join(" | ", models.Select(model => Text(model.Runs.Average(figure))))} |";
     }
 
     private static Func<double[][]> Runs(Workbench bench, string gain, string network = "", string processing = "") =>

@@ -16,7 +16,7 @@ internal static class ClosedForms
 
 /// <summary>Idealized networks in which closed forms hold: equal nodes in one region, without processing
 /// time.</summary>
-internal static class IdealWorld
+internal static class IdealNetwork
 {
     private static readonly Quantiles Free = Quantiles.Constant(0);
 

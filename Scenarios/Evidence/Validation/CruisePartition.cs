@@ -16,10 +16,10 @@ internal sealed class CruisePartition : IPublishedFigures
     /// The mean view time during recovery in the published plot, where the network makes up a 100 s delay by the time
     /// that the controller's error crosses zero.
     /// </summary>
-    private const double Recovering = CruiseWorld.Tau - 100 / (PublishedCrossing - PublishedStart);
+    private const double Recovering = CruiseNetwork.Tau - 100 / (PublishedCrossing - PublishedStart);
 
     private static readonly double LostShare =
-        (Recovering - CruiseWorld.ShortestView) / (CruiseWorld.Timeout - CruiseWorld.ShortestView);
+        (Recovering - CruiseNetwork.ShortestView) / (CruiseNetwork.Timeout - CruiseNetwork.ShortestView);
 
     /// <summary>
     /// The number of offline nodes that the plot's share of failed views implies. It is rounded down, as backoff makes
@@ -34,7 +34,7 @@ internal sealed class CruisePartition : IPublishedFigures
     public HeldAgainst HeldAgainst => HeldAgainst.Authors;
 
     public string Setup => string.Create(CultureInfo.InvariantCulture,
-        $"94 replicas without latency. {CruiseWorld.Text} All pause for 100 s. The share of offline nodes is not ")
+        $"94 replicas without latency. {CruiseNetwork.Text} All pause for 100 s. The share of offline nodes is not ")
         + string.Create(CultureInfo.InvariantCulture,
             $"stated; the published recovery rate ({100 / (PublishedCrossing - PublishedStart):F3} s per view) ")
         + string.Create(CultureInfo.InvariantCulture,
@@ -78,13 +78,13 @@ internal sealed class CruisePartition : IPublishedFigures
 
     private static RunSpec Spec(ulong seed, double ki)
     {
-        RunSpec world = CruiseWorld.Of(Nodes, seed, 900, ki);
-        SimTime start = SimTime.FromSeconds((long)(CruiseWorld.Tau * (CruiseWorld.Origin + PublishedStart)));
-        return world with
+        RunSpec spec = CruiseNetwork.Of(Nodes, seed, 900, ki);
+        SimTime start = SimTime.FromSeconds((long)(CruiseNetwork.Tau * (CruiseNetwork.Origin + PublishedStart)));
+        return spec with
         {
             NodeFaults =
             [
-                IdealWorld.Off(Nodes, Offline),
+                IdealNetwork.Off(Nodes, Offline),
                 new NodeFault.Pause(new Window(start, start + SimDuration.FromSeconds(100)),
                     new NodeSet(Nodes, Enumerable.Range(0, Nodes))),
             ],
@@ -95,7 +95,7 @@ internal sealed class CruisePartition : IPublishedFigures
     {
         public static Rebound Of(ErrorCurve curve)
         {
-            ulong start = curve.First(CruiseWorld.Origin, error => error > 50);
+            ulong start = curve.First(CruiseNetwork.Origin, error => error > 50);
             ulong crossing = curve.First(start, error => error < 0);
             return new Rebound(curve.Max(start, crossing), crossing - start + PublishedStart,
                 curve.Min(crossing, crossing + 100));

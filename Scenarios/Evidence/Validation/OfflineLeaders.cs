@@ -75,15 +75,15 @@ internal sealed class OfflineLeaders : IPublishedFigures
     {
         // The epoch outlasts the run, so that its end has no effect.
         const ulong EpochViews = 10 * Views;
-        RunSpec world = IdealWorld.Of(Nodes, seed, Views,
+        RunSpec spec = IdealNetwork.Of(Nodes, seed, Views,
             new EpochTiming(default, new View(EpochViews - 1), EpochViews * 4 / 5, EpochViews * 4 / 5));
         SimDuration tau = SimDuration.FromMilliseconds(800);
-        return world with
+        return spec with
         {
             Parameters = new Parameters(
-                world.Parameters.Pacemaker with { HappyPathMaxRoundFailures = 1_000_000 },
-                world.Parameters.CruiseControl with { MinViewDuration = tau, MaxViewDuration = tau }),
-            NodeFaults = offline == 0 ? [] : [IdealWorld.Off(Nodes, offline)],
+                spec.Parameters.Pacemaker with { HappyPathMaxRoundFailures = 1_000_000 },
+                spec.Parameters.CruiseControl with { MinViewDuration = tau, MaxViewDuration = tau }),
+            NodeFaults = offline == 0 ? [] : [IdealNetwork.Off(Nodes, offline)],
         };
     }
 

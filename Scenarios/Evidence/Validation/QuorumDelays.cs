@@ -95,18 +95,18 @@ internal sealed class QuorumDelays : IPublishedFigures
     private static RunSpec Spec(int nodes, ulong seed)
     {
         const ulong EpochViews = 10 * Views;
-        RunSpec world = IdealWorld.Of(nodes, seed, Views,
+        RunSpec spec = IdealNetwork.Of(nodes, seed, Views,
             new EpochTiming(default, new View(EpochViews - 1), EpochViews, EpochViews));
-        return world with
+        return spec with
         {
-            Network = IdealWorld.Latency(p => -1e9 * DeterministicMath.Log(1 - p)),
+            Network = IdealNetwork.Latency(p => -1e9 * DeterministicMath.Log(1 - p)),
             Parameters = new Parameters(
-                world.Parameters.Pacemaker with
+                spec.Parameters.Pacemaker with
                 {
                     MinTimeout = SimDuration.FromSeconds(600),
                     MaxTimeout = SimDuration.FromSeconds(600),
                 },
-                world.Parameters.CruiseControl with { Enabled = false, FallbackProposalDelay = SimDuration.Zero }),
+                spec.Parameters.CruiseControl with { Enabled = false, FallbackProposalDelay = SimDuration.Zero }),
         };
     }
 }

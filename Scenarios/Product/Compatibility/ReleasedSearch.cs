@@ -43,7 +43,7 @@ public sealed partial class TrialRuns
     public IReadOnlyList<bool> AreSame(Point set, IReadOnlyList<Point> others)
     {
         string[] digests = [.. Make([(set, 0), .. others.Select(other => (other, 0))],
-            (worlds, _) => string.Join(' ', worlds.Select(run => made[run.Id]?.Digest)))];
+            (byCondition, _) => string.Join(' ', byCondition.Select(run => made[run.Id]?.Digest)))];
         return [.. digests.Skip(1).Select(one => one == digests[0])];
     }
 }

@@ -147,8 +147,8 @@ internal static class Evaluation
     private static ScenarioResult Frame(OnRecord on, StudyKind kind, BoundEvaluation bounds)
     {
         Scenario scenario = on.Scenario;
-        OnRecord[] worlds = [on, .. on.In(scenario.Conditions)];
-        string[] conditions = [scenario.Condition, .. worlds.Skip(1).Select(there => there.Scenario.World!)];
+        OnRecord[] byCondition = [on, .. on.In(scenario.Conditions)];
+        string[] conditions = [scenario.Condition, .. byCondition.Skip(1).Select(there => there.Scenario.World!)];
         return RareCauseEvaluation.Over(on, new ScenarioResult
         {
             Scenario = scenario.Name,
@@ -156,28 +156,28 @@ internal static class Evaluation
             Descriptions = scenario.Descriptions,
             SetValues = scenario.DifferingValues?.Value,
             LargeOperators =
-                [.. worlds.SelectMany(there => LateSelection.Large(there.Completed.Select(run => run.Run)))],
+                [.. byCondition.SelectMany(there => LateSelection.Large(there.Completed.Select(run => run.Run)))],
             Premises = PremisesOf(on),
             Levels = SimulatedLevels.Of(scenario),
             NameParts = SweepFactors.NamePartsIn(scenario),
             Kind = kind,
             Nodes = scenario.Nodes.Count,
-            Networks = [.. worlds.SelectMany(there => there.Scenario.NodeLists).Select(NetworkSize.From).Distinct()],
+            Networks = [.. byCondition.SelectMany(there => there.Scenario.NodeLists).Select(NetworkSize.From).Distinct()],
             Seeds = on.Completed.Select(run => run.Run.Spec.Seed).Distinct().Count(),
             SeedsWithOutage = scenario.Strata is not null || scenario.Sets.All(set => scenario.In(set).Outages is null)
                 ? null : on.Completed
                 .Where(run => EventScreen.FirstOutage(run.Run.Spec)?.Nanoseconds < run.Record.EndedAtNanoseconds)
                 .DistinctBy(run => run.Run.Spec.Seed).Count(),
-            Runs = worlds.Sum(there => there.Completed.Count),
-            PlannedRuns = worlds.Sum(there => there.Planned),
+            Runs = byCondition.Sum(there => there.Completed.Count),
+            PlannedRuns = byCondition.Sum(there => there.Planned),
             Sets = [.. scenario.Sets.Select(set => set.Name)],
             Conditions = conditions,
-            FaultPeriods = FaultPeriods.Of(conditions.Zip(worlds)),
+            FaultPeriods = FaultPeriods.Of(conditions.Zip(byCondition)),
             Problems = ProblemSearch.Of(on, bounds),
             Samples = [.. on.Samples],
             OverriddenConditions = [.. on.Cancelled],
             Unchanged = UnchangedSearch.Of(on),
-            Caveats = [.. PlanCaveats.OfSelection(scenario), .. PlanCaveats.Of(worlds.Concat(on.In(scenario.Challenge))
+            Caveats = [.. PlanCaveats.OfSelection(scenario), .. PlanCaveats.Of(byCondition.Concat(on.In(scenario.Challenge))
                 .Select(there => there.Completed.Select(run => run.Run)))],
             IdleKeys = scenario.IdleKeys?.Value ?? [],
             IgnoredFlags = [.. scenario.IgnoredFlags.Concat(on.Others.SelectMany(

@@ -7,9 +7,9 @@ namespace FlowSim.Scenarios.Running;
 internal static class FaultPeriods
 {
     /// <summary>The period of each such condition; null for none.</summary>
-    /// <param name="worlds">The runs under each condition.</param>
-    public static FaultPeriod[]? Of(IEnumerable<(string Condition, OnRecord Runs)> worlds) =>
-        worlds.Select(world => Of(world.Condition, world.Runs)).OfType<FaultPeriod>().ToArray() is [_, ..] some
+    /// <param name="byCondition">The runs under each condition.</param>
+    public static FaultPeriod[]? Of(IEnumerable<(string Condition, OnRecord Runs)> byCondition) =>
+        byCondition.Select(entry => Of(entry.Condition, entry.Runs)).OfType<FaultPeriod>().ToArray() is [_, ..] some
             ? some
             : null;
 

@@ -16,8 +16,8 @@ namespace FlowSim.Scenarios.Running;
 public sealed partial record OnRecord(
     Scenario Scenario, int Planned, IReadOnlyList<(PlannedRun Run, RunRecord Record)> Runs)
 {
-    /// <summary>A larger plan drops its runs' courses from memory, and reads those that it shows again.</summary>
-    private const int MostCourses = 1_000;
+    /// <summary>A larger plan drops its runs' timelines from memory, and reads those that it shows again.</summary>
+    private const int TimelineLimit = 1_000;
 
     /// <summary>The cached runs, in plan order.</summary>
     public IReadOnlyList<(PlannedRun Run, RunRecord Record)> Runs
@@ -83,7 +83,7 @@ public sealed partial record OnRecord(
         foreach (PlannedRun run in planned)
         {
             if (find(run) is { } record)
-                found.Add((run, isWhole && ShowsViews(scenario) ? record : record.Compact(plan.Count <= MostCourses)));
+                found.Add((run, isWhole && ShowsViews(scenario) ? record : record.Compact(plan.Count <= TimelineLimit)));
         }
 
         // Shard records lack per-view data. Drop it from all runs, so that no report is based on a subset.
@@ -237,7 +237,7 @@ public sealed partial record OnRecord(
     /// downtime.
     /// </summary>
     internal IEnumerable<Measurement> RunsWithChance =>
-        In([.. Scenario.Chances.WorldsUnder(Scenario.World)]).SelectMany(there => there.Measured);
+        In([.. Scenario.Chances.VariantsUnder(Scenario.World)]).SelectMany(there => there.Measured);
 
     /// <summary>The measurements of the base case and all variants, by set.</summary>
     internal IEnumerable<ScopedRuns> Samples => Others.Prepend(this).SelectMany((there, i) => ScopedRuns.Of(
@@ -266,8 +266,8 @@ public sealed partial record OnRecord(
         return table with { Notes = [.. table.Notes, .. length] };
     }
 
-    internal IEnumerable<OnRecord> In(IReadOnlyList<string> worlds) =>
-        Others.Where(other => worlds.Contains(other.Scenario.World));
+    internal IEnumerable<OnRecord> In(IReadOnlyList<string> variants) =>
+        Others.Where(other => variants.Contains(other.Scenario.World));
 
     private string LengthNote(string[] extremes)
     {

@@ -70,8 +70,8 @@ internal sealed class RunCompletion(EvaluationPlan plan)
     {
         if (!Scenario.IsWeighted) return runs;
         var measured = variants.ToDictionary(one => one.Run.Key, one => one.Measurement);
-        string[] names = [.. Scenario.Chances.WorldsUnder(Scenario.World)
-            .Select(world => OtherWorlds.NameIn(Scenario.NameInFile, world))];
+        string[] names = [.. Scenario.Chances.VariantsUnder(Scenario.World)
+            .Select(variant => OtherWorlds.NameIn(Scenario.NameInFile, variant))];
         return [.. runs.Select(one => With(one, WeightedDowntime.Sum(BaseCase(one), Conditions(one.Run.Key))))];
 
         WeightedRun BaseCase(CompletedRun one) => new(JudgedThere.Calm, Scenario.Chances.Rest / 1e6,

@@ -15,7 +15,7 @@ internal sealed class UnchangedSearch
     private readonly string[] sets;
 
     /// <summary>Each variant's runs by set, the base case first.</summary>
-    private readonly (IReadOnlyList<VariantPart> Parts, Dictionary<string, SameRuns> Sets)[] worlds;
+    private readonly (IReadOnlyList<VariantPart> Parts, Dictionary<string, SameRuns> Sets)[] variantRuns;
 
     private readonly Dictionary<string, FactorLevel[]> levels;
 
@@ -23,7 +23,7 @@ internal sealed class UnchangedSearch
     {
         scenario = on.Scenario;
         sets = [.. on.Completed.Select(one => one.Run.Set.Name).Distinct()];
-        worlds =
+        variantRuns =
         [
             .. on.Others.Where(there => there.Completed.Count > 0).Prepend(on)
                 .Select(there => (there.Scenario.Origin.Parts,
@@ -40,7 +40,7 @@ internal sealed class UnchangedSearch
         if (on.Completed.Count == 0 || on.Scenario.OrderingArms.Count > 0) return UnchangedRuns.None;
         UnchangedSearch search = new(on);
         bool isOfCells = on.Scenario is { Map: not null } or { Grid: not null, Arms.Count: 0 };
-        VariantPart[] parts = [.. search.worlds.SelectMany(world => world.Parts).Except(on.Scenario.Origin.Parts)];
+        VariantPart[] parts = [.. search.variantRuns.SelectMany(runs => runs.Parts).Except(on.Scenario.Origin.Parts)];
         UnchangedInput[] variants = [.. parts.Select(search.Variant).OfType<UnchangedInput>()];
         return new UnchangedRuns([.. isOfCells ? search.Levels() : search.Sets(), .. variants])
         {
@@ -67,17 +67,17 @@ internal sealed class UnchangedSearch
     /// <summary>Two sets' runs in every variant that has both.</summary>
     private (SameRuns Own, SameRuns Reference)[] Pairs(string set, string reference) =>
     [
-        .. from world in worlds
-           where world.Sets.ContainsKey(set) && world.Sets.ContainsKey(reference)
-           select (world.Sets[set], world.Sets[reference]),
+        .. from variant in variantRuns
+           where variant.Sets.ContainsKey(set) && variant.Sets.ContainsKey(reference)
+           select (variant.Sets[set], variant.Sets[reference]),
     ];
 
     /// <summary>A set's baseline is the first set, or in a sweep also an earlier one that differs in one factor.
     /// </summary>
     private IEnumerable<UnchangedInput> Sets()
     {
-        ILookup<string, string> alike = sets.ToLookup(set => worlds[0].Sets[set].Digests);
-        return sets.Select(set => alike[worlds[0].Sets[set].Digests].TakeWhile(other => other != set)
+        ILookup<string, string> alike = sets.ToLookup(set => variantRuns[0].Sets[set].Digests);
+        return sets.Select(set => alike[variantRuns[0].Sets[set].Digests].TakeWhile(other => other != set)
             .Where(other => other == sets[0] || (levels[set].Length > 0 && Differing(set, other).Length <= 1))
             .Select(other => Found(VariedKind.Set, set, other, Pairs(set, other)))
             .FirstOrDefault(found => found is not null)).OfType<UnchangedInput>();
@@ -102,11 +102,11 @@ internal sealed class UnchangedSearch
     {
         (SameRuns Own, SameRuns Reference)[] pairs =
         [
-            .. from world in worlds
-               let rest = world.Parts.Where(other => other != part).ToArray()
-               where rest.Length < world.Parts.Count
-               from without in worlds.Where(other => other.Parts.SequenceEqual(rest))
-               from set in world.Sets.Values
+            .. from variant in variantRuns
+               let rest = variant.Parts.Where(other => other != part).ToArray()
+               where rest.Length < variant.Parts.Count
+               from without in variantRuns.Where(other => other.Parts.SequenceEqual(rest))
+               from set in variant.Sets.Values
                where without.Sets.ContainsKey(set.Set)
                select (set, without.Sets[set.Set]),
         ];

@@ -20,9 +20,9 @@ internal static class VariantEvaluation
         {
             Decisions = assumed.Result.Decision is null ? [] :
             [
-                .. from world in variants
-                   let decision = Decision.Of([world])
-                   select new VariantDecision(world.Name, decision.Outcome, decision.Winners),
+                .. from variant in variants
+                   let decision = Decision.Of([variant])
+                   select new VariantDecision(variant.Name, decision.Outcome, decision.Winners),
             ],
             NotVaried = varied.NotVaried,
             Unfit = varied.Unfit,

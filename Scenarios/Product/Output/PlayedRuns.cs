@@ -58,7 +58,7 @@ internal sealed class PlayedRuns
         Add(InAllSets([keys[0], .. ranked.Where(run => Symptoms.Label(run) is not null).Select(run => run.Key),
             .. keys.Where(key => seeds.Contains(key.Seed))]), MostBytesOfOthers);
         foreach (Measurement run in Software.WithTimeline(own).Where(run => !shown.ContainsKey(run.Key)))
-            shown.Add(run.Key, Play(run.Key, hasCourse: false));
+            shown.Add(run.Key, Play(run.Key, hasTimeline: false));
         if (WithEvents(shown.Values) is not [_, ..] kept) return null;
         return Software.Of(kept, sets, by, valuesOf, baseCase: keys[0].Scenario) with
         {
@@ -77,7 +77,7 @@ internal sealed class PlayedRuns
             {
                 if (!all.ContainsKey(key) || shown.ContainsKey(key)) continue;
                 PlayedRun played = shown[key] = Play(key);
-                // A run without a course counts too, so that a sharded study is not read again in full.
+                // A run without a timeline counts too, so that a sharded study is not read again in full.
                 bytes += played.Run.Course?.Length ?? MostBytesOfOthers / 20;
             }
         }
@@ -94,12 +94,12 @@ internal sealed class PlayedRuns
         static (string, ulong) SeedOf(PlayedRun one) => (one.Run.Key.Scenario, one.Run.Key.Seed);
     }
 
-    private PlayedRun Play(RunKey key, bool hasCourse = true)
+    private PlayedRun Play(RunKey key, bool hasTimeline = true)
     {
         (OnRecord on, PlannedRun plan, Measurement run) = all[key];
-        if (hasCourse) run = run with { Course = run.Course ?? on.Find?.Invoke(plan)?.Measurement.Course };
+        if (hasTimeline) run = run with { Course = run.Course ?? on.Find?.Invoke(plan)?.Measurement.Course };
         var arm = result.Divergence?.Arms.FirstOrDefault(one => one.Set == key.Set);
-        return new PlayedRun(run, hasCourse ? plan.Spec : null)
+        return new PlayedRun(run, hasTimeline ? plan.Spec : null)
         {
             Label = arm?.Name,
             IsInFlowGo = result.IsInFlowGo(key.Set)

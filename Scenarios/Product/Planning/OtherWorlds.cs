@@ -80,9 +80,9 @@ public sealed class OtherWorlds(WrittenScenario scenario, Profile profile)
     private static YamlMapping? NetworkOf(YamlMapping keys) => keys.Find(WorldFormat.Network.Key) as YamlMapping;
 
     /// <summary>The sets that the parts of a model variant do not reach.</summary>
-    internal IEnumerable<CancelledOverride> CancelledIn(string? world, IReadOnlyList<WrittenSet> sets) =>
-        from part in VariantPart.Decode(world)
-        let variant = Variant(part, world)
+    internal IEnumerable<CancelledOverride> CancelledIn(string? variantName, IReadOnlyList<WrittenSet> sets) =>
+        from part in VariantPart.Decode(variantName)
+        let variant = Variant(part, variantName)
         from cancelled in Overrides.Cancelled(
             part.Text, Overrides.WithImplied(scenario, variant), sets, IsBelow(variant) ? scenario.World : null)
         select cancelled;
@@ -95,9 +95,9 @@ public sealed class OtherWorlds(WrittenScenario scenario, Profile profile)
     private bool IsBelow(OtherWorld variant) =>
         !variant.OverridesSets && profile.Assumed.Any(one => one.Instead.Contains(variant));
 
-    private OtherWorld Variant(VariantPart part, string? world)
+    private OtherWorld Variant(VariantPart part, string? variantName)
     {
-        Place? at = scenario.Challenge.FirstOrDefault(challenge => IsCalled(challenge, world))?.At;
+        Place? at = scenario.Challenge.FirstOrDefault(challenge => IsCalled(challenge, variantName))?.At;
         if (part is not (var name, { } value))
             return Named(part.Name, scenario.Conditions, one => one.Name, "there is no condition", at);
         IReadOnlyList<Assumption> known = Assumed;

@@ -108,17 +108,17 @@ public static class Plan
     /// <summary>Returns a function that plans one set's run for a given seed.</summary>
     internal static Func<ulong, PlannedRun> BySeed(Scenario scenario, ParameterSet set, bool isWatched)
     {
-        Scenario met = scenario.In(set);
-        ResolvedScenario any = ResolvedScenario.OfAnySeed(met);
-        return seed => new PlannedRun(scenario, set, SpecOf(met, set, seed, Under(any, seed)), isWatched);
+        Scenario effective = scenario.In(set);
+        ResolvedScenario any = ResolvedScenario.OfAnySeed(effective);
+        return seed => new PlannedRun(scenario, set, SpecOf(effective, set, seed, Under(any, seed)), isWatched);
     }
 
     /// <summary>A set's run with all candidates of its random selectors. It is for inspection, not for simulation.
     /// </summary>
     internal static RunSpec OfAnySeed(Scenario scenario, ParameterSet set)
     {
-        Scenario met = scenario.In(set);
-        return SpecOf(met, set, scenario.Seeds[0], ResolvedScenario.OfAnySeed(met));
+        Scenario effective = scenario.In(set);
+        return SpecOf(effective, set, scenario.Seeds[0], ResolvedScenario.OfAnySeed(effective));
     }
 
     /// <summary>Each set's run with the scenario's first seed.</summary>
@@ -144,18 +144,18 @@ public static class Plan
         List<PlannedRun> runs = [];
         foreach (Scenario scenario in file.Scenarios)
         {
-            Scenario? world = null;
+            Scenario? previous = null;
             int first = runs.Count;
             IReadOnlyList<ulong> seeds = seedsOf(scenario);
             List<ResolvedScenario> bySeed = [];
             foreach (ParameterSet set in scenario.Sets)
             {
-                Scenario met = scenario.In(set);
-                if (!ReferenceEquals(met, world)) bySeed = Meet(met, seeds);
-                world = met;
+                Scenario effective = scenario.In(set);
+                if (!ReferenceEquals(effective, previous)) bySeed = Meet(effective, seeds);
+                previous = effective;
                 for (int i = 0; i < seeds.Count; i++)
                 {
-                    RunSpec spec = SpecOf(met, set, seeds[i], bySeed[i]);
+                    RunSpec spec = SpecOf(effective, set, seeds[i], bySeed[i]);
                     runs.Add(new PlannedRun(scenario, set, spec, isWatched));
                 }
             }
@@ -169,9 +169,9 @@ public static class Plan
     }
 
     /// <summary>Resolves the scenario's node selectors for each seed.</summary>
-    private static List<ResolvedScenario> Meet(Scenario world, IReadOnlyList<ulong> seeds)
+    private static List<ResolvedScenario> Meet(Scenario effective, IReadOnlyList<ulong> seeds)
     {
-        ResolvedScenario any = ResolvedScenario.OfAnySeed(world);
+        ResolvedScenario any = ResolvedScenario.OfAnySeed(effective);
         return [.. seeds.Select(seed => Under(any, seed))];
     }
 

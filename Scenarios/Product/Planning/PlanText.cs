@@ -41,7 +41,7 @@ public static class PlanText
     {
         using StringWriter text = new();
         text.Write($"{NodesOf(scenario)}\n");
-        WriteWorld(text, scenario);
+        WriteModel(text, scenario);
         WriteSet(text, scenario, set,
             Line($"{set.Timeline.PlannedViews} views, {scenario.WarmupViews} of them warm-up"), sharedFlags: []);
         return [.. text.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Trim())];
@@ -103,7 +103,7 @@ public static class PlanText
             to.Write(Line($"  {sentence}"));
         to.Write(scenario.Network.Gossip is null ? "  broadcast: direct\n" : "  broadcast: gossip\n");
         foreach (string written in scenario.Written) to.Write(Line($"  {written}"));
-        WriteWorld(to, scenario);
+        WriteModel(to, scenario);
         if (ScriptLength.Line(runs) is { } length) to.Write(Line($"  {length}"));
         foreach (string warning in PlanNotes.Warnings(scenario)) to.Write(Line($"  {warning}"));
         foreach (string note in PlanNotes.Of(runs, withBounds: isMain)) to.Write(Line($"  note: {note}"));
@@ -118,7 +118,7 @@ public static class PlanText
         ? $"{scenario.Profile}, nodes by set"
         : $"{scenario.Profile}, {Words.Count(scenario.Nodes.Count, "node")} ({ByRole(scenario.Nodes)})";
 
-    private static void WriteWorld(TextWriter to, Scenario scenario)
+    private static void WriteModel(TextWriter to, Scenario scenario)
     {
         foreach (CalibrationInForce calibration in scenario.Calibrations) WriteCalibration(to, calibration);
         if (scenario.Pipeline is { } pipeline) WritePipeline(to, pipeline, "  ");
@@ -276,12 +276,12 @@ public static class PlanText
             to.Write(Line($"    behind schedule by {set.Epoch.BehindSeconds} s"));
     }
 
-    private static void WriteOwn(TextWriter to, Scenario met, ParameterSet set)
+    private static void WriteOwn(TextWriter to, Scenario effective, ParameterSet set)
     {
         if (set.Protocol is { } protocol) WriteProtocol(to, protocol, "    ");
         if (set.Upgrade is null) return;
         using StringWriter text = new();
-        WriteUpgrade(text, set.Upgrade, met.Protocol);
+        WriteUpgrade(text, set.Upgrade, effective.Protocol);
         foreach (string line in text.ToString().TrimEnd('\n').Split('\n')) to.Write($"  {line}\n");
     }
 

@@ -77,9 +77,9 @@ internal sealed record PlannedLength(SimTime End, View Last)
         PlannedLength farthest = new(SimTime.Zero, default);
         foreach (ParameterSet set in scenario.Sets)
         {
-            PlannedLength reach = Of(set, scenario.Length);
-            farthest = new PlannedLength(SimTime.Max(farthest.End, reach.End),
-                new View(ulong.Max(farthest.Last.Value, reach.Last.Value)));
+            PlannedLength length = Of(set, scenario.Length);
+            farthest = new PlannedLength(SimTime.Max(farthest.End, length.End),
+                new View(ulong.Max(farthest.Last.Value, length.Last.Value)));
         }
 
         return farthest;

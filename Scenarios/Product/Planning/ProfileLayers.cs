@@ -89,6 +89,6 @@ internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, I
         RelativeDuration.In((YamlMapping)Layers.Merged(ParameterFormat.Section, scenario.At,
             [Expanded(profile.World), .. own.Select(Expanded), set]), targetView));
 
-    private static YamlMapping? Expanded(YamlMapping world) =>
-        world.Find(WorldFormat.Parameters.Key) is YamlMapping written ? Flags.Expand(written) : null;
+    private static YamlMapping? Expanded(YamlMapping layer) =>
+        layer.Find(WorldFormat.Parameters.Key) is YamlMapping written ? Flags.Expand(written) : null;
 }

@@ -17,7 +17,7 @@ public sealed class ResolvedScenario
     private readonly List<Liar> liars = [];
     private readonly List<Deviation> deviations = [];
     private readonly Dictionary<string, int> occurrences = [];
-    private readonly NodeSelection cast;
+    private readonly NodeSelection selection;
 
     /// <param name="draws">Receives a line for each random choice; null to record none.</param>
     internal ResolvedScenario(Scenario scenario, Luck? luck, List<string>? draws = null)
@@ -27,7 +27,7 @@ public sealed class ResolvedScenario
         Groups = NodeGroups.Of(scenario, luck, draws);
         NodeSelection natives = new(scenario.Nodes, scenario.Network.Regions, luck) { Groups = Groups, Draws = draws };
         Nodes = WithTwins(scenario, natives, Members(scenario, natives));
-        cast = new NodeSelection(Nodes, scenario.Network.Regions, luck) { Groups = Groups, Draws = draws };
+        selection = new NodeSelection(Nodes, scenario.Network.Regions, luck) { Groups = Groups, Draws = draws };
         foreach (WrittenLiar liar in scenario.Liars)
         {
             if (liar.Make is not null) Add(liar, liar.Make);
@@ -36,18 +36,19 @@ public sealed class ResolvedScenario
         foreach (WrittenFault fault in scenario.Faults) Add(fault);
         AddNodeFaults();
         if (scenario.Outages is { } outages)
-            Outages = new Outages(cast.Of(outages.Of, Purpose("outages")), outages.Every, outages.Lasting);
+            Outages = new Outages(selection.Of(outages.Of, Purpose("outages")), outages.Every, outages.Lasting);
         foreach (WrittenBehaviour behaviour in scenario.Pipeline?.Behaviours ?? []) Add(behaviour);
         if (scenario.Pipeline?.EmergencySealers is { } sealers)
-            EmergencySealers = cast.Members(sealers, Purpose("emergency sealing"));
+            EmergencySealers = selection.Members(sealers, Purpose("emergency sealing"));
         Pipeline = scenario.Pipeline is { } pipeline ? Resolved(pipeline) : null;
         LiveChanges = [.. scenario.LiveChanges.SelectMany(Resolved)];
         Governance = Acts(scenario);
         Upgrade = scenario.Upgrade is { } upgrade
-            ? new ResolvedUpgrade(scenario, upgrade, Nodes, cast, IsOfOneSeed) { Pipeline = Pipeline }.Spec()
+            ? new ResolvedUpgrade(scenario, upgrade, Nodes, selection, IsOfOneSeed) { Pipeline = Pipeline }.Spec()
             : null;
         // Without a seed, 'members' entries may overlap, so they must always be resolved per seed.
-        IsDrawn = natives.IsDrawn || cast.IsDrawn || Groups.Count > 0 || scenario.Protocol?.Members is { Count: > 0 };
+        IsDrawn = natives.IsDrawn || selection.IsDrawn || Groups.Count > 0
+            || scenario.Protocol?.Members is { Count: > 0 };
         PlanRules.Refuse(this);
     }
 
@@ -105,7 +106,7 @@ public sealed class ResolvedScenario
     {
         PipelineSpec shared = written.Spec with { Deviations = deviations, EmergencySealers = EmergencySealers };
         ResolvedSwitches switches = new(shared, Nodes,
-            [.. written.NodeSwitches.Select(entry => (cast.Of(entry.Of, Purpose("node switches")), entry.Switches))]);
+            [.. written.NodeSwitches.Select(own => (selection.Of(own.Of, Purpose("node switches")), own.Switches))]);
         bool isSettled = IsOfOneSeed || !written.NodeSwitches.Any(entry => Selectors.Vary(entry.Of, Scenario));
         return shared with { OfNodes = switches.Under(Scenario.Upgrade?.ImageTexts ?? [], isSettled) };
     }
@@ -118,7 +119,7 @@ public sealed class ResolvedScenario
         foreach (var values in change.Values.Where(value => value.IsOfCruiseControl || Pipeline is not null)
             .GroupBy(value => value.Role))
         {
-            NodeSet nodes = cast.Of(change.NodesOf(values.Key), "choice of nodes: set-config");
+            NodeSet nodes = selection.Of(change.NodesOf(values.Key), "choice of nodes: set-config");
             SimDuration over = nodes.Members.Length > 1 ? change.Over : SimDuration.Zero;
             yield return new LiveChange(change.At, over, nodes, [.. values]);
         }
@@ -126,7 +127,7 @@ public sealed class ResolvedScenario
 
     private void RefuseOtherRoles(WrittenChoice named, IReadOnlyList<LiveValue> values)
     {
-        foreach (int node in cast.Ranked(named, "").Ranked)
+        foreach (int node in selection.Ranked(named, "").Ranked)
         {
             if (values.All(value => value.Role != Nodes[node].Role))
                 throw named.At.Error($"{Nodes[node].Name} has none of these settings; name "
@@ -145,7 +146,7 @@ public sealed class ResolvedScenario
                 acts.Add(new GovernanceAct(act.Time, new ContractCall.Emit(set with { Number = parameters++ })));
             else if (act.Ejects is null)
                 acts.Add(new GovernanceAct(act.Time, act.Call!) { AwaitsRollouts = awaitsRollouts });
-            else foreach (int node in cast.Of(act.Ejects, Purpose("ejection")).Members)
+            else foreach (int node in selection.Of(act.Ejects, Purpose("ejection")).Members)
                 acts.Add(new GovernanceAct(act.Time, new ContractCall.Emit(new ServiceEvent.EjectNode(new(node)))));
         }
 
@@ -197,11 +198,11 @@ public sealed class ResolvedScenario
     private void Add(WrittenLiar liar, Func<NodeSet, Func<WrittenChoice, NodeSet>, Liar> make)
     {
         string purpose = Purpose(liar.Kind);
-        liars.Add(make(cast.Members(liar.Who, purpose), choice => cast.Of(choice, $"{purpose}, to")));
+        liars.Add(make(selection.Members(liar.Who, purpose), choice => selection.Of(choice, $"{purpose}, to")));
     }
 
     private void Add(WrittenBehaviour behaviour) => deviations.Add(
-        new Deviation(cast.Of(behaviour.Of, Purpose($"behaviour {behaviour.Name}")), behaviour.Behaviour));
+        new Deviation(selection.Of(behaviour.Of, Purpose($"behaviour {behaviour.Name}")), behaviour.Behaviour));
 
     private void Add(WrittenFault fault)
     {
@@ -216,7 +217,7 @@ public sealed class ResolvedScenario
                 Part(partition, purpose);
                 break;
             case WrittenFault.AtNodes trouble:
-                atNodes.Add((trouble, cast.Ranked(trouble.Who, purpose)));
+                atNodes.Add((trouble, selection.Ranked(trouble.Who, purpose)));
                 break;
         }
     }
@@ -234,7 +235,7 @@ public sealed class ResolvedScenario
     }
 
     private NodeSet Side(WrittenChoice? choice, string purpose) =>
-        choice is null ? cast.Everyone : cast.Of(choice, purpose);
+        choice is null ? selection.Everyone : selection.Of(choice, purpose);
 
     /// <summary>Cuts all links between different sides. Nodes on no side stay connected to all.</summary>
     private void Part(WrittenFault.Partition partition, string purpose)
@@ -247,7 +248,7 @@ public sealed class ResolvedScenario
         {
             if (partition.Sides[side] is not { } choice) continue;
             string draw = string.Create(CultureInfo.InvariantCulture, $"{purpose}, side {side + 1}");
-            foreach (int node in cast.Of(choice, draw).Members)
+            foreach (int node in selection.Of(choice, draw).Members)
             {
                 if (sideOf[node] >= 0 && isSettled)
                     throw choice.At.Error($"{Nodes[node].Name} is on two sides of the partition");

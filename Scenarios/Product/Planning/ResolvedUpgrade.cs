@@ -9,10 +9,10 @@ namespace FlowSim.Scenarios.Planning;
 /// image already, are redrawn, so that a file is valid for all seeds or for none.</remarks>
 /// <param name="text">The <c>upgrade</c> section.</param>
 /// <param name="nodes">The population.</param>
-/// <param name="cast">Resolves node selectors.</param>
+/// <param name="selection">Resolves node selectors.</param>
 /// <param name="isOfOneSeed">Whether a seed is known; only then can random selectors be checked for overlap.</param>
 internal sealed class ResolvedUpgrade(
-    Scenario scenario, WrittenUpgrade text, IReadOnlyList<NodeSpec> nodes, NodeSelection cast, bool isOfOneSeed)
+    Scenario scenario, WrittenUpgrade text, IReadOnlyList<NodeSpec> nodes, NodeSelection selection, bool isOfOneSeed)
 {
     private const int MostAttempts = 1_000;
 
@@ -53,7 +53,7 @@ internal sealed class ResolvedUpgrade(
             int image = IndexOf(entry.Image);
             starters.Add(Choose(entry.Of, $"initial {entry.Image.Text}"));
             IEnumerable<int> who = entry.ChancePerMillion is { } chance
-                ? cast.Thinned(starters[^1], chance, PurposeOfInitial(starters.Count))
+                ? selection.Thinned(starters[^1], chance, PurposeOfInitial(starters.Count))
                 : starters[^1].Members.ToArray();
             foreach (int node in who) initial[node] = image;
         }
@@ -69,7 +69,7 @@ internal sealed class ResolvedUpgrade(
             Recoveries = [.. text.Recoveries.Select(RecoveryOf)],
             Runbook = text.Runbook?.Spec,
             Drain = DrainFormat.Of(text, scenario.Protocol),
-            Late = text.Late is { } late ? late.Plan with { Nodes = cast.Late(late) } : null,
+            Late = text.Late is { } late ? late.Plan with { Nodes = selection.Late(late) } : null,
             Operators = text.WrittenOperator.Spec with
             {
                 Restores = RestoresOf(text.WrittenOperator.Restores),
@@ -98,7 +98,7 @@ internal sealed class ResolvedUpgrade(
     private Bug Resolved(Bug bug, WrittenBug written)
     {
         if (written.Conditions?.Of is not { } choice) return bug;
-        Pick pick = cast.Ranked(choice, $"choice of nodes: bug {written.Name.Text}",
+        Pick pick = selection.Ranked(choice, $"choice of nodes: bug {written.Name.Text}",
             node => node.Role is not (Role.Consensus or Role.Collection),
             " that executes; choose execution, verification or access nodes");
         if (pick.Ranked.All(node => nodes[node].Role is Role.Verification) && bug.Conditions!.When is ProcessAge.Warm)
@@ -154,7 +154,7 @@ internal sealed class ResolvedUpgrade(
         Pick pick = PickOf(entry.Of, $"mistake {entry.Kind}");
         if (!entry.Of.IsDrawn || FromOf(entry) is not { } from) return pick;
         int[] others = [.. pick.Ranked.Where(node => node != from)];
-        return others.Length < cast.Ranked(entry.Of, "").Count ? pick : pick with { Ranked = others };
+        return others.Length < selection.Ranked(entry.Of, "").Count ? pick : pick with { Ranked = others };
     }
 
     private RestoreRate? RestoresOf(WrittenRestores? entry)
@@ -190,7 +190,7 @@ internal sealed class ResolvedUpgrade(
         .Where(node => step.Role is null || nodes[node].Role == step.Role));
 
     private int? FromOf(WrittenAct entry) => entry.From is { } name
-        ? cast.Of(new WrittenChoice(name.At, [name], null, null, null, null, null), "").Members[0]
+        ? selection.Of(new WrittenChoice(name.At, [name], null, null, null, null, null), "").Members[0]
         : null;
 
     private NodeSet Choose(WrittenChoice? choice, string what)
@@ -209,7 +209,7 @@ internal sealed class ResolvedUpgrade(
         int occurrence = occurrences[what] = occurrences.GetValueOrDefault(what) + 1;
         string purpose = FormattableString.Invariant($"choice of nodes: {what} {occurrence}")
             + (attempt == 0 ? "" : FormattableString.Invariant($", attempt {attempt}"));
-        Pick pick = cast.Ranked(choice, purpose, isAble, ofWhat);
+        Pick pick = selection.Ranked(choice, purpose, isAble, ofWhat);
         return isOfOneSeed ? pick : pick with { Count = pick.Ranked.Count };
     }
 

@@ -58,7 +58,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
     /// <summary>Reloads the file with additional variants of a scenario.</summary>
     public ScenarioFile With(Scenario scenario, IEnumerable<string> worlds) =>
         Of(Files, new SeedChoice(LeastSeeds, [], SeedCount),
-            [.. worlds.Select(world => OtherWorlds.NameIn(scenario.Name, world))], alone: null);
+            [.. worlds.Select(variant => OtherWorlds.NameIn(scenario.Name, variant))], alone: null);
 
     /// <summary>Parses files that are already in memory.</summary>
     /// <exception cref="ScenarioException">The first error found.</exception>
@@ -128,7 +128,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
     private static ScenarioFile Of(Closure files, FileFormat format, IReadOnlyList<WrittenScenario> texts,
         SeedChoice choice, IReadOnlyList<string>? others, Predicate<string>? screens = null)
     {
-        ILookup<string, string?> worlds = (others ?? []).Select(OtherWorlds.Parts)
+        ILookup<string, string?> requested = (others ?? []).Select(OtherWorlds.Parts)
             .ToLookup(other => other.Scenario, other => other.World);
         List<Scenario> scenarios = [];
         IdleKeySearch search = new(files, format);
@@ -144,12 +144,12 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             };
             List<Scenario> variants = [];
             var idle = search.Add(variants);
-            string?[] usual = ScriptLength.Worlds(text), wanted = [.. usual, .. worlds[text.NameAt.Text]];
+            string?[] usual = ScriptLength.UsualVariants(text), wanted = [.. usual, .. requested[text.NameAt.Text]];
             WrittenScenario timed =
-                ScriptLength.Applied(extended, null, (trial, world) => Resolved(trial, format, files, world));
-            foreach (string? world in wanted.Union(wanted.SelectMany(Chances.Of(text.Conditions).WorldsUnder)))
+                ScriptLength.Applied(extended, null, (trial, variant) => Resolved(trial, format, files, variant));
+            foreach (string? variant in wanted.Union(wanted.SelectMany(Chances.Of(text.Conditions).VariantsUnder)))
             {
-                Scenario resolved = Resolved(usual.Contains(world) ? timed : extended, format, files, world);
+                Scenario resolved = Resolved(usual.Contains(variant) ? timed : extended, format, files, variant);
                 variants.Add(SeedScreening.Of(resolved,
                     screens?.Invoke(text.NameAt.Text) == false ? null : text.Study?.RareCause, seeds, choice.More) with
                 {
@@ -230,21 +230,21 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             ? [.. source.Sets.Zip(arms, (set, arm) => set with { Name = arm.Set })]
             : text.Sets;
         text = text with { Sets = [.. text.Sets.Select(set => Overrides.Under(set, above))] };
-        ProfileLayers world = new(text, profile, [.. below.Select(other => other.World), text.World,
+        ProfileLayers layers = new(text, profile, [.. below.Select(other => other.World), text.World,
             .. above.Select(other => other.World)])
         { Variants = [.. below, .. above] };
-        SetResolver resolver = new(text, profile, world, files);
+        SetResolver resolver = new(text, profile, layers, files);
         CommitteeSize[] committees = text.Map is null ? CommitteeFormat.Of(text.Sets, resolver.Nodes) : [];
         CommitteeFormat.Check(text with { Sets = resolver.Written }, format, committees, resolver.Nodes);
         SetPopulation first = resolver.PopulationOf(resolver.Written[0]);
         IReadOnlyList<NodeSpec> nodes = first.Nodes;
-        var troubles = Troubles.Of(text, profile, set: null, world.Variants);
-        ScenarioGrid? grid = text.Grid is null ? null : ScenarioGrid.Of(text.Grid, world.Upgrade);
+        var troubles = Troubles.Of(text, profile, set: null, layers.Variants);
+        ScenarioGrid? grid = text.Grid is null ? null : ScenarioGrid.Of(text.Grid, layers.Upgrade);
         IReadOnlyList<ParameterSet> sets = resolver.All(grid);
-        WrittenProtocol? protocol = text.Grid is null ? world.Protocol() : null;
+        WrittenProtocol? protocol = text.Grid is null ? layers.Protocol() : null;
         // The scenario's upgrade may be incomplete if every set overrides it, so read it only if used.
-        WrittenUpgrade? upgrade = sets.Any(set => set.Upgrade is null) ? world.Upgrade() : null;
-        WrittenPipeline? pipeline = world.PipelineFor(nodes.Concat(sets.SelectMany(set => set.Population?.Nodes ?? [])),
+        WrittenUpgrade? upgrade = sets.Any(set => set.Upgrade is null) ? layers.Upgrade() : null;
+        WrittenPipeline? pipeline = layers.PipelineFor(nodes.Concat(sets.SelectMany(set => set.Population?.Nodes ?? [])),
             isNeeded: protocol is not null || grid is not null);
         var scenario = new Scenario
         {
@@ -254,12 +254,12 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Tags = text.Tags,
             Descriptions =
                 text.Expanded?.Descriptions ?? SetFormat.Descriptions(text.Sets.Select(set => (set.Name, set))),
-            DifferingValues = new(() => SetValues.Of(text, written, sets, world)),
+            DifferingValues = new(() => SetValues.Of(text, written, sets, layers)),
             Profile = profile.Name,
             ProfileHasSchedule = profile.HasSchedule,
             Nodes = nodes,
             IsResized = resolver.Written.Any(set => set.Counts.Entries.Count > 0),
-            NodesAt = world.PlaceOf(WorldFormat.Nodes),
+            NodesAt = layers.PlaceOf(WorldFormat.Nodes),
             Notes =
             [
                 .. YamlMistake.CutAt(files.Root, text.QuestionAt), .. resolver.Notes,
@@ -290,19 +290,19 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             OrderingArms = text.Expanded?.OrderingArms ?? [],
             Network = first.Network,
             RegionsAt = first.RegionsAt,
-            Written = world.Written,
-            Inherited = world.Inherited,
+            Written = layers.Written,
+            Inherited = layers.Inherited,
             OfProfile = profile.World,
-            Processing = world.Processing(),
+            Processing = layers.Processing(),
             Pipeline = pipeline,
             Protocol = protocol,
-            Calibrations = world.Calibrations,
+            Calibrations = layers.Calibrations,
             Assumed = others.Assumed,
             Cancelled = [.. (otherwise is null ? others.Written : [otherwise])
                 .SelectMany(variant => others.CancelledIn(variant, written)).Distinct()],
             Conditions = [.. text.Conditions.Select(condition => condition.Name.Text)],
             Chances = Chances.Of(text.Conditions),
-            Challenge = [.. text.Challenge.Select(world => world.Text)],
+            Challenge = [.. text.Challenge.Select(name => name.Text)],
             Troubles = troubles,
             Faults = troubles.Faults,
             Outages = troubles.Outages,
@@ -347,19 +347,19 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         bool IsAlike(ParameterSet set) => !NodeGroups.AreIn(scenario.In(set))
             && set is { Protocol: null, Upgrade: null, Population: null, Pipeline: null, Troubles: null };
         ParameterSet[] alike = [.. scenario.Sets.Where(IsAlike)];
-        if (alike.Length > 0) RefuseWorld(scenario with { Sets = alike });
+        if (alike.Length > 0) CheckSharedNetwork(scenario with { Sets = alike });
         foreach (ParameterSet set in scenario.Sets)
         {
-            Scenario met = scenario.In(set);
-            PlanRules.Refuse((met, set));
-            if (IsAlike(set)) ResolvedScenario.OfAnySeed(met);
-            else RefuseWorld(met with { Sets = [set] });
+            Scenario effective = scenario.In(set);
+            PlanRules.Refuse((effective, set));
+            if (IsAlike(set)) ResolvedScenario.OfAnySeed(effective);
+            else CheckSharedNetwork(effective with { Sets = [set] });
         }
 
         return text.Expanded is { } study ? ScenarioPremises.Described(scenario, study.Details) : scenario;
     }
 
-    private static void RefuseWorld(Scenario scenario)
+    private static void CheckSharedNetwork(Scenario scenario)
     {
         PlanRules.Refuse(new SetsSharingNetwork(scenario));
         ResolvedScenario.OfAnySeed(scenario);

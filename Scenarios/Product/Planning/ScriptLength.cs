@@ -29,8 +29,8 @@ internal static class ScriptLength
         if (text is not { Study: null, Length: (null, null, null) }) return text;
         PlannedRun[] runs = InTrial(text, trial =>
         [
-            .. from world in Worlds(text).Union([variant])
-               let scenario = resolve(trial, world)
+            .. from name in UsualVariants(text).Union([variant])
+               let scenario = resolve(trial, name)
                from run in Plan.OnePerSet(scenario with { DivergenceWindow = null })
                select run,
         ]);
@@ -45,8 +45,8 @@ internal static class ScriptLength
     }
 
     /// <summary>The base case, as null, and the variants that always run beside it.</summary>
-    public static string?[] Worlds(WrittenScenario text) =>
-        [null, .. text.Conditions.Select(world => world.Name.Text), .. text.Challenge.Select(world => world.Text)];
+    public static string?[] UsualVariants(WrittenScenario text) =>
+        [null, .. text.Conditions.Select(condition => condition.Name.Text), .. text.Challenge.Select(key => key.Text)];
 
     /// <summary>A scenario's keys with its default length, for commands that change its sets.</summary>
     public static YamlMapping WrittenOut(YamlMapping keys, Scenario scenario) =>

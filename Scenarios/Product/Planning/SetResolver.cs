@@ -9,21 +9,21 @@ internal sealed class SetResolver
 {
     private readonly WrittenScenario text;
     private readonly Profile profile;
-    private readonly ProfileLayers world;
+    private readonly ProfileLayers layers;
     private readonly Closure files;
     private readonly SimDuration extension;
     private readonly Dictionary<string, SetPopulation> populations = [];
     private readonly Dictionary<string, (WrittenNetwork Text, RttMatrix Matrix)> networks = [];
 
-    public SetResolver(WrittenScenario text, Profile profile, ProfileLayers world, Closure files)
+    public SetResolver(WrittenScenario text, Profile profile, ProfileLayers layers, Closure files)
     {
-        (this.text, this.profile, this.world, this.files) = (text, profile, world, files);
+        (this.text, this.profile, this.layers, this.files) = (text, profile, layers, files);
         bool mayExtend = RunbookFormat.MayBeIn(text.Source) || OwnProcedureFormat.MayBeIn(text.Source);
         extension = mayExtend ? Upgrades.Runbook.LongestExtension : SimDuration.Zero;
-        Nodes = world.Read(NodesFormat.Shape, WorldFormat.Nodes);
+        Nodes = layers.Read(NodesFormat.Shape, WorldFormat.Nodes);
         List = Nodes.List is { } path ? NodeList.Read(files.Include(path), text.Source) : null;
         Written = text.Map is { HasInputs: true } map
-            ? [.. map.Cells(text.Sets).Select(cell => Overrides.Under(cell, world.Variants))]
+            ? [.. map.Cells(text.Sets).Select(cell => Overrides.Under(cell, layers.Variants))]
             : text.Sets;
     }
 
@@ -46,7 +46,7 @@ internal sealed class SetResolver
         ParameterSet[] sets =
             [.. Written.Select(set => Of(set) with { Population = differ ? PopulationOf(set) : null })];
         if (text.Map is { } map) return new ScenarioMap(map).Cells(sets);
-        return grid?.Cells(sets[0], over => world.Protocol([text.Sets[0].Protocol, .. over]), world.Upgrade) ?? sets;
+        return grid?.Cells(sets[0], over => layers.Protocol([text.Sets[0].Protocol, .. over]), layers.Upgrade) ?? sets;
     }
 
     /// <summary>The swept set that has the scenario's own value of every factor; null if there is none.</summary>
@@ -82,7 +82,7 @@ internal sealed class SetResolver
     private void RefuseEditsOfGrid()
     {
         foreach ((EntryKey key, YamlNode value) in
-            world.Variants.Select(one => one.World).Append(Written[0].Surroundings).SelectMany(ListEdits.In))
+            layers.Variants.Select(one => one.World).Append(Written[0].Surroundings).SelectMany(ListEdits.In))
         {
             if (key.Root == OverrideLayer.Upgrade || key.Root == WorldFormat.Protocol)
                 throw value.At.Error($"each cell of a grid has its own '{key.Root.Key}'; write the value there");
@@ -92,42 +92,42 @@ internal sealed class SetResolver
     private static YamlNode? OwnNetwork(WrittenSet set) => set.Surroundings.Find(WorldFormat.Network.Key);
 
     private YamlScalar[] TwinRegions(WrittenSet set) => [.. text.Liars
-        .Concat(Troubles.Of(text, profile, set, world.Variants).Liars)
+        .Concat(Troubles.Of(text, profile, set, layers.Variants).Liars)
         .Select(one => one.TwinRegion).OfType<YamlScalar>()];
 
     private (WrittenNetwork Text, RttMatrix Matrix) NetworkOf(WrittenSet set)
     {
         string key = FlowText.Of(Yaml.List(OwnNetwork(set)));
         if (networks.TryGetValue(key, out var known)) return known;
-        WrittenNetwork network = world.Read(NetworkFormat.Section, WorldFormat.Network, OwnNetwork(set));
+        WrittenNetwork network = layers.Read(NetworkFormat.Section, WorldFormat.Network, OwnNetwork(set));
         return networks[key] = (network, Population.MatrixOf(network, files));
     }
 
     private ParameterSet Of(WrittenSet written)
     {
-        YamlMapping lists = new ListEdits(written, world.Variants).InSections(world.Inherited);
+        YamlMapping lists = new ListEdits(written, layers.Variants).InSections(layers.Inherited);
         WrittenSet set = lists.Entries is [] ? written : written.Overridden(lists);
-        EpochPlan epoch = world.Read(EpochFormat.Section, WorldFormat.Epoch, set.Epoch) with
+        EpochPlan epoch = layers.Read(EpochFormat.Section, WorldFormat.Epoch, set.Epoch) with
         {
             State = set.State is { } own ? StateFormat.Shape.Read(own) : text.State,
         };
-        Parameters parameters = world.Parameters(set.Parameters, epoch.TargetView);
+        Parameters parameters = layers.Parameters(set.Parameters, epoch.TargetView);
         WrittenLiveChange[] live =
-            [.. world.Variants.Aggregate(set.LiveChangesIn(text, world.Variants), (lower, one) => one.Over(lower))];
+            [.. layers.Variants.Aggregate(set.LiveChangesIn(text, layers.Variants), (lower, one) => one.Over(lower))];
         Timeline timeline = Timeline.Of(epoch, text.Length, Timeline.Fastest(parameters, live), text.At, extension);
         ParameterSet made = new(set.Name, set.NameAt.At, parameters, epoch, timeline) { LiveChanges = live };
         PlanRules.Refuse((text, made));
         return made with
         {
-            Protocol = set.Protocol is null ? null : world.Protocol(set.Protocol),
-            Processing = set.Processing is null ? null : world.Processing(set.Processing),
-            Upgrade = set.Upgrade is null ? null : world.Upgrade(set.Upgrade),
+            Protocol = set.Protocol is null ? null : layers.Protocol(set.Protocol),
+            Processing = set.Processing is null ? null : layers.Processing(set.Processing),
+            Upgrade = set.Upgrade is null ? null : layers.Upgrade(set.Upgrade),
             Pipeline = set.Pipeline is null ? null
-                : world.Read(PipelineFormat.Section, WorldFormat.Pipeline, set.Pipeline),
-            Troubles = Troubles.AreIn(set.Surroundings) ? Troubles.Of(text, profile, set, world.Variants) : null,
+                : layers.Read(PipelineFormat.Section, WorldFormat.Pipeline, set.Pipeline),
+            Troubles = Troubles.AreIn(set.Surroundings) ? Troubles.Of(text, profile, set, layers.Variants) : null,
             Written = written,
             EditedLists = lists,
-            Inherited = world.Inherited,
+            Inherited = layers.Inherited,
         };
     }
 }

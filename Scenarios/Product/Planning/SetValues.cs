@@ -14,12 +14,12 @@ internal static class SetValues
     /// <param name="sets">The sets as written, under the names that they have in the results.</param>
     /// <param name="planned">The resolved sets, for a view time that follows from other keys.</param>
     public static IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>>? Of(
-        WrittenScenario text, IReadOnlyList<WrittenSet> sets, IReadOnlyList<ParameterSet> planned, ProfileLayers world)
+        WrittenScenario text, IReadOnlyList<WrittenSet> sets, IReadOnlyList<ParameterSet> planned, ProfileLayers layers)
     {
         if (text is not { Map: null, Grid: null, Tune: null } || text.Expanded?.OrderingArms.Count > 0) return null;
         YamlMapping source = text.Expanded?.Source?.Text.Source ?? text.Source ?? Yaml.Mapping();
         YamlMapping inherited = ((string[])["upgrade", "state", StudyFormat.Key.Key])
-            .Aggregate(world.Inherited, (all, key) => all.With(key, source.Find(key)));
+            .Aggregate(layers.Inherited, (all, key) => all.With(key, source.Find(key)));
         if (sets.Count > MostSets)
         {
             IReadOnlyList<YamlEntry> first = sets.First(set => set.Levels.Count > 0 || set == sets[^1]).Levels;

@@ -31,7 +31,7 @@ internal static class WrittenSize
         foreach (YamlMapping scenario in Under(file, "scenarios").Take(ScenarioFormat.Most).OfType<YamlMapping>())
         {
             long seeds = Math.Max(leastSeeds, seedCount ?? SeedsFormat.Count(scenario.Find("seeds")));
-            long own = Times(SetsOf(scenario), WorldsOf(scenario,
+            long own = Times(SetsOf(scenario), CountVariants(scenario,
                 variants[Scalars.SetCalled(TextOf(scenario.Find("name")))]));
             runs += (decimal)own * Math.Min(seeds, Enough);
             if (scenario.Find("grid") is null && scenario.Find("map") is null) sets += own;
@@ -44,7 +44,7 @@ internal static class WrittenSize
 
     /// <summary>The base case, the conditions and the variants. A variant is combined with each condition that has a
     /// chance.</summary>
-    private static long WorldsOf(YamlMapping scenario, IEnumerable<string?> asked)
+    private static long CountVariants(YamlMapping scenario, IEnumerable<string?> asked)
     {
         IReadOnlyList<YamlNode> conditions = Under(scenario, "conditions");
         string[] named = [.. conditions.Select(one => Scalars.Called(TextOf(Find(one, "name"))))

@@ -162,11 +162,11 @@ public static class Scalars
     /// <summary>A model variant, given by its conditions and changed assumptions:
     /// <c>tenth-away,placement=north-america</c>.</summary>
     public static readonly ScalarShape<string> World = new(
-        "a model variant such as placement=north-america", text => Regex.IsMatch(text, WorldPattern)
+        "a model variant such as placement=north-america", text => Regex.IsMatch(text, VariantListPattern)
             ? text
             : throw new FormatException($"'{text}' is not a model variant; write a condition name or "
                 + "ASSUMPTION=ALTERNATIVE, as in placement=north-america"),
-        () => new JsonObject { ["type"] = "string", ["pattern"] = Spellings.Portable(WorldPattern) });
+        () => new JsonObject { ["type"] = "string", ["pattern"] = Spellings.Portable(VariantListPattern) });
 
     /// <summary>The reference documentation lists a key's allowed words only up to this count.</summary>
     private const int MostListed = 15;
@@ -194,7 +194,7 @@ public static class Scalars
 
     private const string LevelPattern = "^(?=.{1,40}$)" + Words + "$";
 
-    private const string WorldPattern = $@"^{VariantPattern}(,{VariantPattern})*\z";
+    private const string VariantListPattern = $@"^{VariantPattern}(,{VariantPattern})*\z";
 
     /// <summary>A condition, an assumption with an alternative, or an input with a value.</summary>
     private const string VariantPattern = $@"({Words}|[\w.-]+=[\w.%-]+)";

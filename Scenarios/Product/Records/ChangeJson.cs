@@ -7,11 +7,11 @@ namespace FlowSim.Scenarios.Records;
 /// <summary>JSON form of a run's latency around its change, as positional arrays.</summary>
 internal static class ChangeJson
 {
-    public static JsonArray? Of(LatencyAroundChange? course) => course is null ? null : new(
-        new JsonArray([.. course.Steps.Select(Row)]),
-        new JsonArray(Row(course.Phases.Before), Row(course.Phases.During), Row(course.Phases.After)),
-        new JsonArray([.. course.Measures.Select(Row)]), course.Seconds, new JsonArray([.. course.Curves.Select(Row)]),
-        course.ParametersChangedAt);
+    public static JsonArray? Of(LatencyAroundChange? latency) => latency is null ? null : new(
+        new JsonArray([.. latency.Steps.Select(Row)]),
+        new JsonArray(Row(latency.Phases.Before), Row(latency.Phases.During), Row(latency.Phases.After)),
+        new JsonArray([.. latency.Measures.Select(Row)]), latency.Seconds,
+        new JsonArray([.. latency.Curves.Select(Row)]), latency.ParametersChangedAt);
 
     public static LatencyAroundChange? Read(JsonElement? stored) => stored is not { } row ? null : new(
         [.. row[0].EnumerateArray().Select(PeriodOf).OfType<RunPeriod>()],

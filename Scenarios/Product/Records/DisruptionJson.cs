@@ -22,7 +22,7 @@ internal static class DisruptionJson
         // Rows of releases before 0.11.0 end with the time of the first sample.
         bool isWhole = row.GetArrayLength() > 12;
         SimTime? until = row[2].ValueKind is JsonValueKind.Null ? null : new SimTime(row[2].GetInt64());
-        Blocker obstacle = new(Enum.Parse<StallCause>(row[5].GetString()!), row[6].GetUInt64(),
+        Blocker blocker = new(Enum.Parse<StallCause>(row[5].GetString()!), row[6].GetUInt64(),
             [.. row[9].EnumerateArray().Select(node => new InvolvedNode(string.Intern(node[0].GetString()!),
                 Enum.Parse<NodeStallState>(node[1].GetString()!), node[2].GetString()))])
         {
@@ -32,7 +32,7 @@ internal static class DisruptionJson
             IsExecuted = row.GetArrayLength() > 14 && row[14].GetBoolean(),
         };
         return new Disruption(Enum.Parse<StalledStage>(row[0].GetString()!),
-            new Outage(new SimTime(row[1].GetInt64()), until), row[3].GetUInt64(), obstacle,
+            new Outage(new SimTime(row[1].GetInt64()), until), row[3].GetUInt64(), blocker,
             new SimDuration(row[4].GetInt64()))
         {
             WasDiagnosed = row[10].GetBoolean(),

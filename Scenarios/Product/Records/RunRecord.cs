@@ -40,18 +40,18 @@ public sealed record RunRecord(
     /// A copy without checkpoints, per-view series and histogram. Maps and grids keep thousands of runs in memory and
     /// need none of these.
     /// </summary>
-    public RunRecord Compact() => Compact(keepsCourse: false);
+    public RunRecord Compact() => Compact(keepsTimeline: false);
 
     /// <inheritdoc cref="Compact()"/>
-    internal RunRecord Compact(bool keepsCourse) => this with
+    internal RunRecord Compact(bool keepsTimeline) => this with
     {
         Checkpoints = [],
         Measurement = Measurement with
         {
             Finality = new DurationHistogram(),
             Views = new ViewSeries(1, []),
-            Course = keepsCourse ? Measurement.Course : null,
-            Periods = keepsCourse || Measurement.Periods is null ? Measurement.Periods
+            Course = keepsTimeline ? Measurement.Course : null,
+            Periods = keepsTimeline || Measurement.Periods is null ? Measurement.Periods
                 : Measurement.Periods with { Curves = null },
         },
     };

@@ -162,7 +162,7 @@ public sealed partial class Batch(
     internal IReadOnlyList<PlannedRun> VariantRuns(IReadOnlyList<PlannedRun> chosen) =>
     [
         .. OtherWorlds.Of(chosen, Plan).Where(run =>
-            Worlds?.Concat(Worlds.Prepend(null).SelectMany(run.Scenario.Chances.WorldsUnder))
+            Worlds?.Concat(Worlds.Prepend(null).SelectMany(run.Scenario.Chances.VariantsUnder))
                 .Contains(run.Scenario.World) ?? true),
     ];
 

@@ -30,7 +30,7 @@ public static class OtherWorldFormat
             + "gets no verdict here. Default false.");
 
     /// <summary>The inputs that mean something else here than in a set.</summary>
-    private static readonly Field[] Own = [Faults, Liars, SetConfigFormat.InWorld, StudyFormat.InWorld];
+    private static readonly Field[] Own = [Faults, Liars, SetConfigFormat.InVariant, StudyFormat.InVariant];
 
     /// <summary>The other inputs, which override the scenario's key by key.</summary>
     private static readonly Field[] Merged = [.. OverrideLayer.Inputs
@@ -69,10 +69,10 @@ public static class OtherWorldFormat
             throw line.At.Error($"only a scenario or set takes a command line; {InputList.Advice("flags")}");
         OtherWorld other = new(at.Get(Name), keys, at.Or(Faults, []), at.Or(Liars, []))
         {
-            Study = at.Layer(StudyFormat.InWorld) is YamlMapping { Entries.Count: > 0 } study ? study : null,
-            Additions = [.. new Values(at.Written).Only([Faults, Liars, SetConfigFormat.InWorld]).Entries
+            Study = at.Layer(StudyFormat.InVariant) is YamlMapping { Entries.Count: > 0 } study ? study : null,
+            Additions = [.. new Values(at.Written).Only([Faults, Liars, SetConfigFormat.InVariant]).Entries
                 .Where(one => !one.Value.IsNull)],
-            LiveChanges = at.Or(SetConfigFormat.InWorld, []),
+            LiveChanges = at.Or(SetConfigFormat.InVariant, []),
             Chance = at.Node(Chance) is { } chance ? (at.Get(Chance), chance.At) : null,
             OverridesSets = at.Or(OverridesSets, false),
         };

@@ -19,7 +19,8 @@ public static class ScenarioFormat
         Example = "Which timeout is best?",
     };
 
-    private static readonly Field<YamlScalar> World = new("profile", Applies.Always, Scalars.Placed(ProfileName.Shape),
+    private static readonly Field<YamlScalar> ProfileKey = new("profile", Applies.Always,
+        Scalars.Placed(ProfileName.Shape),
         "The built-in network profile to start from, or the path of your own. The scenario can override any part of "
         + "it.", true);
 
@@ -109,7 +110,7 @@ public static class ScenarioFormat
         "Asserts that every fault has ended by this time.");
 
     public static readonly Section<WrittenScenario> Section = new("a scenario",
-        [Name, Question, Tags, World, .. WorldFormat.Fields, State, Outages, Faults, Liars, Upgrade, CalmFrom,
+        [Name, Question, Tags, ProfileKey, .. WorldFormat.Fields, State, Outages, Faults, Liars, Upgrade, CalmFrom,
             SetConfigFormat.Key, OtherWorldFormat.Conditions, AssumptionFormat.Assumed, Challenge, Seeds, Length,
             Warmup, Sets, SweepFormat.Sweep, SweepFormat.EachSet, TuneFormat.Tune, Decides, LimitFormat.Limits, Expect,
             MayHalt, Margins, Map, Grid, DivergenceWindowFormat.Key, StudyFormat.Key, CompressionFormat.Key],
@@ -161,7 +162,7 @@ public static class ScenarioFormat
         // A study's lines are known only once it is expanded.
         Lazy<SweepLines> lines = new(() => SweepLines.Of(at.Has(StudyFormat.Key) ? [] : sets));
         WrittenLimit Resolved(WrittenLimit bound) => lines.Value.Resolved(bound.Among(conditions));
-        WrittenScenario scenario = new(at.Placed(Name), at.At, at.Get(Question), at.Get(World),
+        WrittenScenario scenario = new(at.Placed(Name), at.At, at.Get(Question), at.Get(ProfileKey),
             at.Only(WorldFormat.Fields), at.Get(Seeds), at.Or(Length, new RunLength(null, null, null)),
             at.Has(Warmup) ? (ulong)at.Get(Warmup) : null,
             at.Node(Warmup)?.At ?? at.At, sets.Length > 0 ? sets : [SetFormat.Section.Read(SetFormat.Default(at.At))],
@@ -195,7 +196,7 @@ public static class ScenarioFormat
         };
         at.Get(Name);
         RefuseSameNames("set", scenario.Sets, s => s.NameAt);
-        StudyConflicts.RefuseInWorlds(scenario);
+        StudyConflicts.RefuseInVariants(scenario);
         foreach (Expectation expectation in scenario.Expectations)
         {
             if (scenario.Study is null) expectation.Written!.Check(scenario);

@@ -92,7 +92,7 @@ internal static class SetConfigFormat
         + "change, and a restart undoes it.", Field.None)
     { Synonyms = ["events", "changes", "live-changes", "admin-commands"] };
 
-    public static readonly Field<IReadOnlyList<WrittenLiveChange>> InWorld = new(Name, Applies.Always, Entries,
+    public static readonly Field<IReadOnlyList<WrittenLiveChange>> InVariant = new(Name, Applies.Always, Entries,
         "Live changes in addition to those of the scenario or set. [] removes those.");
 
     public static readonly Field<IReadOnlyList<WrittenLiveChange>> InSet = new(Name, Applies.Always,

@@ -171,7 +171,7 @@ internal static class StudyConflicts
     }
 
     /// <summary>Rejects the <c>upgrade-study</c> keys that conditions and assumptions may not override.</summary>
-    public static void RefuseInWorlds(WrittenScenario scenario)
+    public static void RefuseInVariants(WrittenScenario scenario)
     {
         foreach (OtherWorld other in scenario.StudyOverrides)
         {

@@ -175,7 +175,7 @@ internal static class StudyFormat
             + "'joiners.before'. Every set runs under each of its strategies, with one divergence window for all.");
 
     /// <summary>The <c>upgrade-study</c> key in a condition or assumption variant.</summary>
-    public static readonly Field<YamlNode> InWorld = new(Key.Key, Applies.Always, new UnreadShape(Key.Shape),
+    public static readonly Field<YamlNode> InVariant = new(Key.Key, Applies.Always, new UnreadShape(Key.Shape),
         "Overrides the scenario's 'upgrade-study' key by key, except 'strategies', 'time-compression', 'rare-cause', "
             + "'observe', 'joiners.before' and 'orderings'. A set's own keys take precedence, unless "
             + "'overrides-sets' is true.");

@@ -102,11 +102,11 @@ public static class ProfileFormat
     private static Profile Build(Values at)
     {
         foreach (Field<YamlNode> field in WorldFormat.Fields) at.Layer(field);
-        YamlMapping world = at.Only(WorldFormat.Fields);
+        YamlMapping sections = at.Only(WorldFormat.Fields);
         IReadOnlyList<Calibration> calibrations = at.Or(CalibrationField, []);
         foreach (Calibration calibration in calibrations)
         {
-            if (world.Find(WorldFormat.Processing.Key) is YamlMapping processing
+            if (sections.Find(WorldFormat.Processing.Key) is YamlMapping processing
                 && processing.Find(calibration.Constant.Text) is { } twice)
                 throw twice.At.Error(
                     $"'{calibration.Constant.Text}' is already set under 'calibration'; remove it here");
@@ -115,17 +115,17 @@ public static class ProfileFormat
         if (at.Or(AssumptionFormat.Assumed, []).SelectMany(one => one.Instead)
             .FirstOrDefault(other => other.Study is not null) is { Study.At: var study })
             throw study.Error("a profile has no 'upgrade-study'; move this assumption to the scenario");
-        return new Profile(at.Get(Name), world, calibrations, at.Or(AssumptionFormat.Assumed, []))
+        return new Profile(at.Get(Name), sections, calibrations, at.Or(AssumptionFormat.Assumed, []))
         {
             Outages = at.Or(Outages, null!),
             OutageKeys = at.Node(Outages),
             AssumedCounts = at.Or(AssumedCounts, []),
-            HasSchedule = HasCruiseControl(world),
+            HasSchedule = HasCruiseControl(sections),
         };
     }
 
-    private static bool HasCruiseControl(YamlMapping world) =>
-        world.Find(WorldFormat.Parameters.Key) is not YamlMapping parameters
+    private static bool HasCruiseControl(YamlMapping sections) =>
+        sections.Find(WorldFormat.Parameters.Key) is not YamlMapping parameters
         || parameters.Find(ParameterFormat.Enabled.Key) is not { } enabled || Scalars.Truth.Read(enabled);
 }
 

@@ -27,11 +27,11 @@ internal sealed record Chances(IReadOnlyList<(string Condition, long Share, Plac
             .FirstOrDefault("none, so the expected downtime leaves this condition out");
 
     /// <summary>
-    /// Names the variants that combine <c>world</c> with each condition of <c>All</c>, in order. Their runs are needed
-    /// to compute the expected downtime in <c>world</c>. Empty if <c>world</c> already includes a condition.
+    /// Names the variants that combine <c>variant</c> with each condition of <c>All</c>, in order. Their runs are
+    /// needed to compute the expected downtime in <c>variant</c>. Empty if <c>variant</c> already has a condition.
     /// </summary>
-    /// <param name="world">The model variant; null for the assumed model.</param>
-    public IEnumerable<string> WorldsUnder(string? world) => Scenario.ConditionOf(world) is JudgedThere.Calm
-        ? All.Select(one => world is null ? one.Condition : $"{one.Condition},{world}")
+    /// <param name="variant">The model variant; null for the assumed model.</param>
+    public IEnumerable<string> VariantsUnder(string? variant) => Scenario.ConditionOf(variant) is JudgedThere.Calm
+        ? All.Select(one => variant is null ? one.Condition : $"{one.Condition},{variant}")
         : [];
 }

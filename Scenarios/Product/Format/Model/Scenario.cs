@@ -201,8 +201,8 @@ public sealed record Scenario
     /// </summary>
     internal string Condition => ConditionOf(World);
 
-    internal static string ConditionOf(string? world) =>
-        VariantPart.Decode(world).Where(part => part.IsCondition).Select(part => part.Name).ToArray()
+    internal static string ConditionOf(string? variant) =>
+        VariantPart.Decode(variant).Where(part => part.IsCondition).Select(part => part.Name).ToArray()
             is { Length: > 0 } conditions ? string.Join(',', conditions) : JudgedThere.Calm;
 
     /// <summary>The name in the file, without the variant suffix.</summary>

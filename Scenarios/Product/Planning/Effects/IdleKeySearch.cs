@@ -70,11 +70,11 @@ internal sealed class IdleKeySearch(Closure files, FileFormat format)
         && (files.Root.Text.Contains($"# {ExpandedFile.Heading(scenario.NameInFile)}")
             || files.Root.Text.Contains($"# {ExpandedFile.OfVariant(scenario.NameInFile)}"));
 
-    private Scenario? Resolved(WrittenScenario text, string? world)
+    private Scenario? Resolved(WrittenScenario text, string? variant)
     {
         try
         {
-            return ScenarioFile.Resolve(text, format, files, world);
+            return ScenarioFile.Resolve(text, format, files, variant);
         }
         catch (ScenarioException)
         {

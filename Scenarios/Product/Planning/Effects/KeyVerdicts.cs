@@ -52,10 +52,10 @@ internal sealed class KeyVerdicts
         // A key may be meant for one of the scenario's own assumptions, which only some commands run.
         IEnumerable<string> assumed = text.Assumed.SelectMany(one =>
             one.Instead.Select(other => OtherWorlds.NameOf((one.Name.Text, other.Name.Text))));
-        foreach (string world in assumed.Except(variants.Select(one => one.World!))
+        foreach (string variantName in assumed.Except(variants.Select(one => one.World!))
             .TakeWhile(_ => verdicts.Values.Any(one => !one.IsUsed)))
         {
-            foreach (LayeredRun run in resolve(text, world) is { } other ? LayeredRun.AllOf(other, common) : [])
+            foreach (LayeredRun run in resolve(text, variantName) is { } other ? LayeredRun.AllOf(other, common) : [])
                 Judge(run, run.Layers.Where(one => one.Writer is not (KeyWriter.Variant or KeyWriter.Challenge)));
         }
 

@@ -13,8 +13,8 @@ internal static class SharedSchedule
         IReadOnlyList<Scenario> variants, KeyVerdict key, Func<WrittenScenario, Scenario?> resolve)
     {
         Scenario study = variants[0];
-        if (key.Writers[0].Layer is { Writer: KeyWriter.Challenge, Name: var world })
-            return !AreAlike(study, variants.First(one => one.World == world));
+        if (key.Writers[0].Layer is { Writer: KeyWriter.Challenge, Name: var challenge })
+            return !AreAlike(study, variants.First(one => one.World == challenge));
         WrittenScenario text = study.Inputs!.Text, without;
         try
         {

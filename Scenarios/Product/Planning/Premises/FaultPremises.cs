@@ -19,7 +19,7 @@ internal static class FaultPremises
     /// <summary>The faults of all sets, apart from those that a map or grid adds.</summary>
     public static IEnumerable<string> Timed(Scenario scenario) =>
     [
-        .. BySet(scenario, met => Sentences(met, met.Faults)),
+        .. BySet(scenario, effective => Sentences(effective, effective.Faults)),
         .. OfLosses(scenario.Sets.SelectMany(set => scenario.In(set).Faults)),
     ];
 

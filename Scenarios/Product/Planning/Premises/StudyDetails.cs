@@ -16,7 +16,7 @@ internal static class StudyDetails
         [
             StudyValues.Of(sets), Schedule(first).Concat(Sharing(own)), Disks(first, sets),
             UnderHcu(first, sets).Concat(Strategies(first, sets)).Concat(Recovery(first)),
-            [Counts(first.World, sets)], Reduction(first.World), Clock(first),
+            [Counts(first.Network, sets)], Reduction(first.Network), Clock(first),
         ];
         return paragraphs.Select(sentences => string.Join(' ', sentences)).Where(text => text.Length > 0);
     }
@@ -128,7 +128,7 @@ internal static class StudyDetails
     {
         if (real.All.All(one => one.Runbook is null)) yield break;
         yield return "The times under 'operators' set the planned pause and the length of each step of a recovery.";
-        if (real.Simulated.Variants.Any(one => one.Real.World.Joiners.Count > 1))
+        if (real.Simulated.Variants.Any(one => one.Real.Network.Joiners.Count > 1))
             yield return "Joiners need short epochs, so an outage ends in epoch fallback mode more often than on "
                 + "mainnet.";
     }
@@ -137,39 +137,39 @@ internal static class StudyDetails
     /// States the numbers of execution and verification nodes. Divergence rates depend on them, because the verifiers
     /// per chunk and receipts per seal are fixed.
     /// </summary>
-    private static string Counts(StudyNetwork world, PerSet<StudyVariant> sets)
+    private static string Counts(StudyNetwork network, PerSet<StudyVariant> sets)
     {
         Role[] roles = [Role.Execution, Role.Verification];
-        int[] own = [.. roles.Select(role => CountOf(world, role))];
-        int[] usual = [.. roles.Select(world.CountInProfile).OfType<int>()];
-        string? perChunk = sets.Number(one => one.World.PipelineSpec.Verification.PerChunk);
+        int[] own = [.. roles.Select(role => CountOf(network, role))];
+        int[] usual = [.. roles.Select(network.CountInProfile).OfType<int>()];
+        string? perChunk = sets.Number(one => one.Network.PipelineSpec.Verification.PerChunk);
         string counts = FormattableString.Invariant($"{own[0]} execution and {own[1]} verification nodes ")
             + $"({perChunk} {(perChunk is "1" ? "verifier" : "verifiers")} per chunk)";
         if (!own.SequenceEqual(usual))
             return $"Rates hold only for {counts}" + (usual is [var execution, var verification]
-                ? FormattableString.Invariant($"; {world.Profile.Name} has {execution} and {verification}.")
+                ? FormattableString.Invariant($"; {network.Profile.Name} has {execution} and {verification}.")
                 : ".");
-        string[] assumed = [.. roles.Zip(own).Where(role => world.Profile.AssumedCounts.Contains(role.First))
+        string[] assumed = [.. roles.Zip(own).Where(role => network.Profile.AssumedCounts.Contains(role.First))
             .Select(role => FormattableString.Invariant($"the {role.Second}"))];
-        return $"{counts}, as in {world.Profile.Name}" + (assumed.Length == 0 ? "."
+        return $"{counts}, as in {network.Profile.Name}" + (assumed.Length == 0 ? "."
             : $"; {Words.List(assumed)} {(assumed.Length == 1 ? "is an assumption" : "are assumptions")}.");
     }
 
     /// <summary>The roles that have fewer nodes than in the profile, if that limits what the network can show. Access
     /// nodes are in no quorum, so they alone are no reason.</summary>
-    public static Role[] ReducedRoles(StudyNetwork world)
+    public static Role[] ReducedRoles(StudyNetwork network)
     {
         Role[] reduced = Array.FindAll<Role>([Role.Consensus, Role.Collection, Role.Access],
-            role => CountOf(world, role) < world.CountInProfile(role));
+            role => CountOf(network, role) < network.CountInProfile(role));
         return reduced is [Role.Access] ? [] : reduced;
     }
 
-    private static int CountOf(StudyNetwork world, Role role) => world.Nodes.Count(node => node.Role == role);
+    private static int CountOf(StudyNetwork network, Role role) => network.Nodes.Count(node => node.Role == role);
 
-    private static IEnumerable<string> Reduction(StudyNetwork world)
+    private static IEnumerable<string> Reduction(StudyNetwork network)
     {
-        string[] fewer = [.. ReducedRoles(world).Select(role =>
-            FormattableString.Invariant($"{CountOf(world, role)} of {world.CountInProfile(role)} ")
+        string[] fewer = [.. ReducedRoles(network).Select(role =>
+            FormattableString.Invariant($"{CountOf(network, role)} of {network.CountInProfile(role)} ")
                 + NodesFormat.NameOf(role))];
         if (fewer.Length > 0) yield return $"Reduced network: {string.Join(", ", fewer)} nodes.";
     }

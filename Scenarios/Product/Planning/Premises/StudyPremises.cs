@@ -27,7 +27,7 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
         .. Release().Under("release"), .. Bug().Under("bug").DefaultIfEmpty(NoBug), .. Nodes().Under("nodes"),
         .. Habits().Concat(WaveSizes()).Concat(Rollout()).Under("operators"), .. Hcu().Under("hcu"),
         .. OperatorPremises.Recovery(sets, one => one.Study.Runbook).Under("recovery"),
-        .. OperatorPremises.Reload(sets.Where(one => MayRollBack(one.Study)), one => one.World.Reload)
+        .. OperatorPremises.Reload(sets.Where(one => MayRollBack(one.Study)), one => one.Network.Reload)
             .Under("recovery"),
         .. Period().Under("period"), .. Network().Under("network"),
     ];
@@ -62,7 +62,7 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
         if (sets.Text(one => one.Study.Change.Bug is null ? null : "A bug") is not { } bug) yield break;
         yield return $"{bug} {BugText.Of([.. own.Where(one => one.Study.Change.Bug is not null)])}.";
         string? memory = sets.Where(one => one.Study is { Rollout.Gate: not null, Change.Bug.When: ProcessAge.Warm })
-            .Time(one => one.World.TargetView.Times(one.Study.Change.Bug!.Memory));
+            .Time(one => one.Network.TargetView.Times(one.Study.Change.Bug!.Memory));
         if (memory is not null) yield return $"A canary finds it only by running for longer than {memory}.";
     }
 
@@ -79,10 +79,10 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
         if (sets.Text(one => one.Study.Procedure.Outdated is { } some ? StudyText.Some(some) : null) is { } outdated)
             yield return $"An older release runs on {outdated}.".Wording();
         if (StudyOutages.Premise(sets) is { } outage) yield return outage;
-        string? joiners = sets.Number(one => one.World.Joiners.Count is > 0 and var count ? count : null);
+        string? joiners = sets.Number(one => one.Network.Joiners.Count is > 0 and var count ? count : null);
         if (joiners is null) yield break;
         yield return (joiners is "1" ? "One new node joins" : $"{joiners} new nodes join") + $"{JoinTime()}.";
-        string? chance = sets.Where(one => one.World.Joiners.Count > 0)
+        string? chance = sets.Where(one => one.Network.Joiners.Count > 0)
             .Number(one => one.Study.Joiners!.OnOldImage, Scalars.Percent.TextOf);
         if (chance is not "0%")
             yield return $"A new node has the old software with a chance of {chance}."
@@ -118,7 +118,7 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
     private IEnumerable<Premise> Habits() => OperatorPremises.Habits(Section,
         OperatorPremises.Time(sets.Where(one => AwaitsOperators(one.Study)), one => OperatorsOf(one).SwapDelay),
         OperatorPremises.Time(sets.Where(one => Restarts(one.Study) || HasBug), one => OperatorsOf(one).Downtime),
-        sets.Where(one => StartsExecutors(one.Study)).Text(one => string.Join(" or ", one.World.Ledgers
+        sets.Where(one => StartsExecutors(one.Study)).Text(one => string.Join(" or ", one.Network.Ledgers
             .Select(place => place is LedgerPlace.InProcess ? "an in-process ledger" : "a ledger service"))));
 
     private bool HasBug { get; } = all.Any(one => one.Study.Change.Bug is not null);
@@ -201,6 +201,6 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
         return $"from {StudyText.Interval(before)} before the height to {StudyText.Interval(after)} after it";
     }
 
-    private IEnumerable<string> Network() => StudyDetails.ReducedRoles(own[0].World) is [] ? []
+    private IEnumerable<string> Network() => StudyDetails.ReducedRoles(own[0].Network) is [] ? []
         : ["A scaled-down network is too small to judge quorum loss, DKG failure, halt times or lost transactions."];
 }

@@ -13,15 +13,16 @@ internal static class FaultRules
     /// <summary>Rejects overlapping or adjacent crashes of one node.</summary>
     /// <remarks>Random selectors avoid each other, so with a seed this only finds a group that crashes twice, or
     /// selectors that have no other nodes left.</remarks>
-    public static void Crashes(ResolvedScenario world)
+    public static void Crashes(ResolvedScenario resolved)
     {
         List<(WrittenFault Text, NodeFault Fault)> crashes = [];
         foreach ((WrittenFault.AtNodes text, NodeFault fault) in
-            world.Scenario.Faults.OfType<WrittenFault.AtNodes>().Zip(world.NodeFaults))
+            resolved.Scenario.Faults.OfType<WrittenFault.AtNodes>().Zip(resolved.NodeFaults))
         {
-            if (!fault.Effect.IsDown || (!world.IsOfOneSeed && Selectors.Vary(text.Who, world.Scenario))) continue;
+            if (!fault.Effect.IsDown || (!resolved.IsOfOneSeed && Selectors.Vary(text.Who, resolved.Scenario)))
+                continue;
             foreach ((WrittenFault earlier, NodeFault other) in crashes)
-                RefuseOverlap(text, fault, earlier, other, world.Nodes);
+                RefuseOverlap(text, fault, earlier, other, resolved.Nodes);
             crashes.Add((text, fault));
         }
     }

@@ -12,9 +12,9 @@ internal static class ImageRules
     /// <summary>
     /// Rejects <c>pipeline.behaviours</c> in a scenario with an upgrade, where the images determine execution.
     /// </summary>
-    public static void BesideBehaviours(SetsSharingNetwork world)
+    public static void BesideBehaviours(SetsSharingNetwork shared)
     {
-        if (world.Scenario is { Upgrade: { } upgrade, Pipeline.Behaviours.Count: > 0 })
+        if (shared.Scenario is { Upgrade: { } upgrade, Pipeline.Behaviours.Count: > 0 })
             throw upgrade.At.Error("with an 'upgrade' the images determine how nodes execute; remove 'behaviours' from "
                 + "'pipeline', or move them to 'images'");
     }

@@ -14,16 +14,16 @@ internal static class LiveChangeRules
 
     /// <summary>Rejects a value that every node would refuse (module/updatable_configs/validation). A refusal that
     /// depends on the node, or on its restarts, happens in the run.</summary>
-    public static void Values(ResolvedScenario world)
+    public static void Values(ResolvedScenario resolved)
     {
-        if (world.Pipeline is not { } pipeline) return;
-        foreach (WrittenLiveChange change in world.Scenario.LiveChanges)
+        if (resolved.Pipeline is not { } pipeline) return;
+        foreach (WrittenLiveChange change in resolved.Scenario.LiveChanges)
         {
             int verifiers = pipeline.Verification.PerChunk;
             if (ValuesOf(change, LiveSetting.RequiredApprovals).Any(required => required > verifiers))
                 throw change.PlaceOf(LiveSetting.RequiredApprovals).Error(
                     Invariant($"flow-go refuses more required approvals than chunk-alpha; write at most {verifiers}"));
-            RefuseCrossedLags(change, world.Scenario.LiveChanges, pipeline);
+            RefuseCrossedLags(change, resolved.Scenario.LiveChanges, pipeline);
         }
     }
 

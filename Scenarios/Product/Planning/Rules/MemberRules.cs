@@ -36,13 +36,13 @@ internal static class MemberRules
     }
 
     /// <summary>Every epoch must have enough members of each role, for every seed.</summary>
-    public static void ThinEpochs(ResolvedScenario world)
+    public static void ThinEpochs(ResolvedScenario resolved)
     {
-        if (!world.IsOfOneSeed || world.Scenario.Protocol is not { Members.Count: > 0 } protocol) return;
+        if (!resolved.IsOfOneSeed || resolved.Scenario.Protocol is not { Members.Count: > 0 } protocol) return;
         foreach (int epoch in Changes(protocol))
         {
-            NodeSpec[] members = [.. world.Nodes.Where(node => node.FirstEpoch <= epoch && epoch <= node.LastEpoch)];
-            if (Shortage(world.Scenario.Pipeline!.Spec, members) is var (_, need))
+            NodeSpec[] members = [.. resolved.Nodes.Where(node => node.FirstEpoch <= epoch && epoch <= node.LastEpoch)];
+            if (Shortage(resolved.Scenario.Pipeline!.Spec, members) is var (_, need))
                 throw protocol.At.Error(FormattableString.Invariant($"epoch {epoch} {need}"));
         }
     }

@@ -17,12 +17,12 @@ internal static class ParameterRules
     internal static readonly SimDuration RoomToArrive = SimDuration.FromMilliseconds(135);
 
     /// <summary>Rejects parameters from images or governance with which a node would refuse to start.</summary>
-    public static void NoStart((Scenario World, ParameterSet Set) met)
+    public static void NoStart((Scenario Scenario, ParameterSet Set) effective)
     {
-        Parameters ofSet = met.Set.Parameters;
-        foreach (Parameters own in SettingParameters.OfImages(met.World.Upgrade, ofSet).Prepend(ofSet))
-            _ = SettingParameters.OfGovernance(met.World.Protocol, own);
-        if (met.World.Protocol is null && met.World.Upgrade?.ImageTexts.Select(image => image.Parameters)
+        (Scenario scenario, Parameters ofSet) = (effective.Scenario, effective.Set.Parameters);
+        foreach (Parameters own in SettingParameters.OfImages(scenario.Upgrade, ofSet).Prepend(ofSet))
+            _ = SettingParameters.OfGovernance(scenario.Protocol, own);
+        if (scenario.Protocol is null && scenario.Upgrade?.ImageTexts.Select(image => image.Parameters)
             .FirstOrDefault(text => text?.Over(ofSet).Rules?.Activation is not null) is { } waiting)
             throw waiting.At.Error($"'{RulesFormat.From.Key}' needs a protocol state; add a 'protocol' section");
     }

@@ -10,10 +10,10 @@ namespace FlowSim.Scenarios.Planning;
 internal static class PlanCaveats
 {
     /// <summary>The caveats of the base case, and those that a condition or challenge adds.</summary>
-    /// <param name="worlds">The runs of each, the base case first.</param>
-    public static PlanCaveat[] Of(IEnumerable<IEnumerable<PlannedRun>> worlds) =>
+    /// <param name="byVariant">The runs of each, the base case first.</param>
+    public static PlanCaveat[] Of(IEnumerable<IEnumerable<PlannedRun>> byVariant) =>
     [
-        .. worlds.SelectMany((runs, i) => Of([.. runs.DistinctBy(run => run.Set)], isBase: i == 0))
+        .. byVariant.SelectMany((runs, i) => Of([.. runs.DistinctBy(run => run.Set)], isBase: i == 0))
             .DistinctBy(one => one.Sentence),
     ];
 

@@ -144,7 +144,7 @@ internal static class PlanRules
     private static Scenario? ScenarioOf(object? planned) => planned switch
     {
         Scenario scenario => scenario,
-        SetsSharingNetwork world => world.Scenario,
+        SetsSharingNetwork shared => shared.Scenario,
         ValueTuple<Scenario, ParameterSet> set => set.Item1,
         PlannedUpgrade upgrade => upgrade.Scenario,
         ResolvedScenario resolved => resolved.Scenario,

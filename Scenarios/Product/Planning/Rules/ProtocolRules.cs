@@ -18,9 +18,9 @@ internal static class ProtocolRules
     private static readonly SimDuration ShortestPhase = SimDuration.FromSeconds(12);
 
     /// <summary>Rejects features that need a <c>protocol</c> section if there is none.</summary>
-    public static void Missing(SetsSharingNetwork world)
+    public static void Missing(SetsSharingNetwork shared)
     {
-        Scenario scenario = world.Scenario;
+        Scenario scenario = shared.Scenario;
         if (scenario.Protocol is not null) return;
         if (scenario.Upgrade is { Strategy.Spork: not null, WrittenStrategy: var spork })
             throw spork.Find(SporkFormat.At)!.At.Error(
@@ -34,9 +34,9 @@ internal static class ProtocolRules
     }
 
     /// <summary>Requires a pipeline, and epochs long enough for staking, the DKG and the safety threshold.</summary>
-    public static void ShortEpochs(SetsSharingNetwork world)
+    public static void ShortEpochs(SetsSharingNetwork shared)
     {
-        if (world.Scenario is not { Protocol: { } protocol } scenario) return;
+        if (shared.Scenario is not { Protocol: { } protocol } scenario) return;
         if (scenario.Pipeline is null)
             throw protocol.At.Error("'protocol' needs a 'pipeline': epoch service events must be executed and sealed");
         ProtocolSpec spec = protocol.Spec;
@@ -52,23 +52,23 @@ internal static class ProtocolRules
     }
 
     /// <summary>Governance actions, joins and departures must occur before the run ends.</summary>
-    public static void AfterTheEnd(SetsSharingNetwork world)
+    public static void AfterTheEnd(SetsSharingNetwork shared)
     {
-        if (world.Scenario is not { Protocol: { } protocol } scenario) return;
-        var reach = PlannedLength.Of(scenario);
+        if (shared.Scenario is not { Protocol: { } protocol } scenario) return;
+        var length = PlannedLength.Of(scenario);
         foreach (WrittenGovernance act in protocol.Governance)
         {
-            reach.Refuse(act.Written.At, act.Time);
+            length.Refuse(act.Written.At, act.Time);
             if (act.Call is ContractCall.Recover { Shape: { } shape }
                 && shape.Views <= shape.StakingViews + Phases * protocol.Spec.DkgPhaseViews
                     + protocol.Spec.SafetyThreshold)
                 throw act.Written.At.Error(FormattableString.Invariant($"the recovery epoch has {shape.Views} views, ")
                     + "too few for its staking phase, three DKG phases and the safety threshold");
             if (act.Call is ContractCall.Emit { Event: ServiceEvent.SetParameters set })
-                reach.Refuse(act.Written.At, "activation view", set.ActiveView.Value);
+                length.Refuse(act.Written.At, "activation view", set.ActiveView.Value);
         }
 
-        ulong ended = scenario.Sets.Max(set => set.Epoch.EpochOf(reach.Last.Value));
+        ulong ended = scenario.Sets.Max(set => set.Epoch.EpochOf(length.Last.Value));
         foreach (WrittenMembership entry in protocol.Members)
         {
             // Nodes may join the epoch after the run's last one, because each epoch is set up during the one before.

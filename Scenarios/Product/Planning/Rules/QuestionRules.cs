@@ -148,7 +148,7 @@ internal static class QuestionRules
         if (lacking.Length == 0 || lacking.Any(need => need is null)) return;
         string where = runs[0].Scenario switch
         {
-            { World: { } world } => $"under '{world}'",
+            { World: { } variant } => $"under '{variant}'",
             { Conditions.Count: > 0 } => "in the base case ('calm')",
             _ => "here",
         };

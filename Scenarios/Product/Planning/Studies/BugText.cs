@@ -29,7 +29,7 @@ internal static class BugText
         WrittenStudy study = variant.Study;
         bool reachesAll = bug.IsInBoth || study.Joiners is not null
             || study.Strategies.Any(one => one != StrategySetup.Rolling);
-        return [.. variant.World.Nodes.Where(node => reachesAll || study.Rollout.Roles.Listed.Contains(node.Role))];
+        return [.. variant.Network.Nodes.Where(node => reachesAll || study.Rollout.Roles.Listed.Contains(node.Role))];
     }
 
     /// <summary>The bugs' conditions and whether verifiers share them, to follow "of chunks".</summary>

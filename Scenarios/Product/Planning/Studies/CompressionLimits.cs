@@ -16,16 +16,16 @@ internal sealed class CompressionLimits(
     private const int Separation = StudyClock.Separation;
 
     private readonly WrittenStudy study = variant.Study;
-    private readonly StudyNetwork world = variant.World;
+    private readonly StudyNetwork network = variant.Network;
     private readonly StudyWaves waves = variant.Waves;
     private readonly OperatorSpec operators = StudyClock.OperatorsOf(variant.Study);
 
     /// <summary>The shortest downtime that compression leaves, with the start-up.</summary>
     private SimDuration Downtime =>
-        StudyClock.AtLeast(world.Downtime - world.StartUp, operators.Downtime, leastDowntime) + world.StartUp;
+        StudyClock.AtLeast(network.Downtime - network.StartUp, operators.Downtime, leastDowntime) + network.StartUp;
 
     private SimDuration SwapDelay =>
-        StudyClock.AtLeast(world.SwapDelay - world.StartUp, operators.SwapDelay, leastSwapDelay) + world.StartUp;
+        StudyClock.AtLeast(network.SwapDelay - network.StartUp, operators.SwapDelay, leastSwapDelay) + network.StartUp;
 
     /// <summary>The study's values of the inputs that compression divides, and that limit its factor.</summary>
     public static IEnumerable<(InputPath Input, YamlNode Value)> Intervals(StudyVariant variant) =>
@@ -58,7 +58,7 @@ internal sealed class CompressionLimits(
             .OrderBy(one => one.Between))
         {
             yield return Of(input, ("the time between a node's stops", between!.Value), 100,
-                ("a restart", Downtime + world.LoadState));
+                ("a restart", Downtime + network.LoadState));
         }
     }
 
@@ -93,9 +93,9 @@ internal sealed class CompressionLimits(
     {
         (string, SimDuration Length) slowest = ((ValueTuple<string, SimDuration>[])
         [
-            ("detection", SimDuration.Max(world.PipelineSpec.Execution.CheckInterval, DivergenceWindow.FollowUp)),
-            ("a restart", Downtime + world.LoadState),
-            ("a swap", SwapDelay + world.LoadState),
+            ("detection", SimDuration.Max(network.PipelineSpec.Execution.CheckInterval, DivergenceWindow.FollowUp)),
+            ("a restart", Downtime + network.LoadState),
+            ("a swap", SwapDelay + network.LoadState),
         ]).MaxBy(one => one.Item2);
         if (waves.OneByOne is { WaveLength: var wave })
         {
@@ -123,7 +123,7 @@ internal sealed class CompressionLimits(
         SimDuration batches = (Downtime + waves.CatchUp).Times(2 * waves.Batches);
         // Waves that go one by one take the time that they need.
         if (batches == SimDuration.Zero || waves.OneByOne is not null) return null;
-        long inStep = world.StartUp + waves.CatchUp > SimDuration.Zero ? 1
+        long inStep = network.StartUp + waves.CatchUp > SimDuration.Zero ? 1
             : StudyClock.Median(operators.Downtime).Nanoseconds / leastDowntime.Nanoseconds;
         return CompressionLimit.Of(long.Max(inStep, waves.Slot.Nanoseconds / batches.Nanoseconds),
             $"a wave ({StudyText.Interval(waves.Slot)})",

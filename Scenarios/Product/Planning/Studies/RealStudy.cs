@@ -11,7 +11,7 @@ internal sealed record RealStudy(StudyVariant Variant, StudySchedule Simulated, 
 {
     public WrittenStudy Study => Variant.Real.Study;
 
-    public StudyNetwork World => Variant.Real.World;
+    public StudyNetwork Network => Variant.Real.Network;
 
     public StudyWaves Waves => Variant.Real.Waves;
 

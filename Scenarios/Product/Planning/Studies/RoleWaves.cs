@@ -18,10 +18,10 @@ internal sealed class RoleWaves
     private readonly StudyRollout rollout;
     private readonly long limit, heaviest, total;
 
-    public RoleWaves(Role role, StudyRollout rollout, StudyNetwork world)
+    public RoleWaves(Role role, StudyRollout rollout, StudyNetwork network)
     {
         this.rollout = rollout;
-        NodeSpec[] nodes = world.Upgraded(role);
+        NodeSpec[] nodes = network.Upgraded(role);
         (Role, Count) = (role, nodes.Length);
         Canaries = rollout.Canary?.Among(Count) ?? 0;
         int[] until = [.. rollout.Due.Select(due =>
@@ -37,7 +37,7 @@ internal sealed class RoleWaves
         long allowed = (long)((Int128)nodes.Sum(node => (long)node.Weight) * (rollout.MaxOffline ?? UsualMaxOffline)
             / Everything);
         limit = long.Max(allowed, heaviest);
-        total = world.Nodes.Where(node => node.Role == role).Sum(node => (long)node.Weight);
+        total = network.Nodes.Where(node => node.Role == role).Sum(node => (long)node.Weight);
         long atOnce = limit / heaviest;
         // Late nodes, and those that are slow to catch up, can overlap whatever their waves.
         int most = rollout.Late is not null || rollout.WaitsForCatchUp ? Count : largest;
@@ -45,9 +45,9 @@ internal sealed class RoleWaves
         IsRaised = allowed < heaviest;
         (Batches, AllBatches) = ((int)((largest + atOnce - 1) / atOnce), (int)((Count + atOnce - 1) / atOnce));
 
-        SimDuration offline = world.Downtime + (role == Role.Execution ? world.LoadState : SimDuration.Zero);
-        SimDuration caughtUp = CaughtUp(offline, Replay(offline, BusyPerView(world), world.TargetView));
-        Turn = rollout.WaitsForCatchUp ? caughtUp : world.Downtime;
+        SimDuration offline = network.Downtime + (role == Role.Execution ? network.LoadState : SimDuration.Zero);
+        SimDuration caughtUp = CaughtUp(offline, Replay(offline, BusyPerView(network), network.TargetView));
+        Turn = rollout.WaitsForCatchUp ? caughtUp : network.Downtime;
         if (role == Role.Execution && rollout.Gate == RolloutGate.OwnResult)
             Comparison = SimDuration.Max(SimDuration.Zero, caughtUp + Sealing - Turn - rollout.Soak);
     }
@@ -111,9 +111,9 @@ internal sealed class RoleWaves
 
     /// <summary>The load that slows a node's catching up. Waves without a soak time or a comparison ignore it, so that
     /// their runs stay those of earlier releases.</summary>
-    private SimDuration BusyPerView(StudyNetwork world)
+    private SimDuration BusyPerView(StudyNetwork network)
     {
         bool isExact = rollout.IsOneByOne || rollout.Soak > SimDuration.Zero || rollout.Gate == RolloutGate.OwnResult;
-        return Role == Role.Execution && isExact ? world.ExecutionPerView : SimDuration.Zero;
+        return Role == Role.Execution && isExact ? network.ExecutionPerView : SimDuration.Zero;
     }
 }

@@ -70,7 +70,8 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
         return range.Kind switch
         {
             RangeKind.Rate =>
-                (Math.Clamp(ScheduleEstimator.ShortestInterval(set.World).Nanoseconds / size, lower, 1), range.Factor),
+                (Math.Clamp(ScheduleEstimator.ShortestInterval(set.Network).Nanoseconds / size, lower, 1),
+                    range.Factor),
             RangeKind.BackupAge =>
                 (lower, UpTo(StudyClock.FollowedAge(new(long.MaxValue), set.Waves.Length).Nanoseconds)),
             RangeKind.Staging => (0, UpTo(StudyInputs.Month.Nanoseconds)),

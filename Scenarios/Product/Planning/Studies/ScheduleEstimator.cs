@@ -50,19 +50,19 @@ internal sealed class ScheduleEstimator
         && variant.Study is var study && !InputList.InStudies.Any(input =>
             input.WrittenIn(study.Keys) is { SaysNothing: false } value && input.Field.PreventsEstimate(value))
         // The estimate has one loading time and one rate of collections.
-        && !variant.World.HasUnequalNodes
+        && !variant.Network.HasUnequalNodes
         // No estimate if backups are so old that the observation window would miss their restores.
         && (variant.Real.Study.RestoreRate?.OldestBackup is not { } age
             || StudyClock.FollowedAge(age, variant.Real.Waves.Length) == age)
-        && !(study.RestartsEvery < ShortestInterval(variant.World))
-        && !(study.RestoreRate?.MeanBetween < ShortestInterval(variant.World));
+        && !(study.RestartsEvery < ShortestInterval(variant.Network))
+        && !(study.RestoreRate?.MeanBetween < ShortestInterval(variant.Network));
 
     /// <summary>
     /// The shortest mean time between restarts or restores for which the estimate is valid. The estimate ignores that
     /// an offline node misses events.
     /// </summary>
-    public static SimDuration ShortestInterval(StudyNetwork world) =>
-        (world.Downtime + world.LoadState).Times(StudyClock.Separation);
+    public static SimDuration ShortestInterval(StudyNetwork network) =>
+        (network.Downtime + network.LoadState).Times(StudyClock.Separation);
 
     /// <summary>
     /// Whether an execution node diverges under <c>hcu</c> in this ordering of events if every chunk is affected. A

@@ -36,7 +36,7 @@ internal static class StudyArms
                let name = alike[set.Key.TrimEnd('+')].Count() > 1 ? set.Key : set.Key.TrimEnd('+')
                from strategy in set.First().Study.Strategies
                from variant in set
-               select new PlannedArm(variant, strategy, IsGrid(text) ? Cell(text.Study!, variant.World, strategy)
+               select new PlannedArm(variant, strategy, IsGrid(text) ? Cell(text.Study!, variant.Network, strategy)
                    : Arm(variant.Set, strategy, [hasSets ? name : "", namesStrategy ? strategy.Name : ""])),
         ];
         RunLimits.RefuseArms(arms.Length, hasOrderings: false, text.Study!.At);
@@ -86,9 +86,9 @@ internal static class StudyArms
 
     /// <summary>The arm under the name that the grid gives its cell: by the share of chunks in the images' rules.
     /// </summary>
-    private static StudyArm Cell(WrittenStudy study, StudyNetwork world, StrategySetup strategy)
+    private static StudyArm Cell(WrittenStudy study, StudyNetwork network, StrategySetup strategy)
     {
-        bool hasRules = study.ShipsRules || world.Outdated.Count > 0;
+        bool hasRules = study.ShipsRules || network.Outdated.Count > 0;
         double share = hasRules ? study.Change.ChunksAffected / 1e6 : 0;
         return new StudyArm($"{strategy.Name}+all+{GridStudy.LabelOf(share)}", strategy.Name, strategy.Name);
     }

@@ -47,7 +47,7 @@ internal static class StudyBugs
         }
 
         if (bug.Memory == 0) yield break;
-        SimDuration memory = variant.World.TargetView.Times(bug.Memory);
+        SimDuration memory = variant.Network.TargetView.Times(bug.Memory);
         (string name, SimDuration? shortest) = Intervals(variant).Where(one => one.Length > SimDuration.Zero)
             .MinBy(one => one.Length);
         yield return (shortest!.Value.Nanoseconds / memory.Times(Separation).Nanoseconds,
@@ -60,8 +60,8 @@ internal static class StudyBugs
     /// <summary>The intervals with which a bug's memory competes.</summary>
     private static (string Name, SimDuration? Length)[] Intervals(StudyVariant variant)
     {
-        (_, WrittenStudy study, StudyNetwork world) = variant;
-        int nodes = world.Nodes.Count(node => node.Role == Role.Execution);
+        (_, WrittenStudy study, StudyNetwork network) = variant;
+        int nodes = network.Nodes.Count(node => node.Role == Role.Execution);
         bool hasWaves = study.Strategies.Any(one => !one.StopsAtActivation.Contains(Role.Execution));
         return
         [

@@ -61,7 +61,7 @@ internal sealed class StudyClock
         string? timed = Troubles.FirstIn(text) is { } trouble ? trouble
             : text.Sets.Any(set => set.LiveChangesIn(text).Count > 0)
                 || text.Conditions.Any(one => one.LiveChanges.Count > 0) ? SetConfigFormat.Name
-            : variants.Any(one => one.World.PipelineSpec.Workload.Steps.Count > 0) ? "steps" : null;
+            : variants.Any(one => one.Network.PipelineSpec.Workload.Steps.Count > 0) ? "steps" : null;
         if (timed is not null && written is ( > 1, var at))
             throw at.Error($"the entries of '{timed}' act on the protocol's clock and cannot be compressed; write "
                 + $"'time-compression: 1', or remove '{timed}'");
@@ -243,7 +243,7 @@ internal sealed class StudyClock
         if (waves.OneByOne is not null) return divided;
         if (KeepsRollout) return divided with { Rollout = divided.Rollout with { Over = null } };
         SimDuration over = divided.Rollout.Over!.Value.Time;
-        SimDuration least = (StudyNetwork.Long(OperatorsOf(shortened).Downtime) + variant.World.StartUp)
+        SimDuration least = (StudyNetwork.Long(OperatorsOf(shortened).Downtime) + variant.Network.StartUp)
             .Times(waves.Batches * study.Rollout.Due.Count);
         // Allow 1% for rounding, which can make a rollout without slack a little too short.
         if (least > over.Times(101, 100))

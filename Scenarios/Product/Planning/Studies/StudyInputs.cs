@@ -137,7 +137,7 @@ internal sealed class StudyInputs
         from time in (SimDuration[])
         [
             every.Times(factor), SimDuration.Min(every, SimDuration.Max(
-                Part(every, factor), StudySchedule.Seconds(ScheduleEstimator.ShortestInterval(variant.World)))),
+                Part(every, factor), StudySchedule.Seconds(ScheduleEstimator.ShortestInterval(variant.Network)))),
         ]
         where time != every
         select new Level($"every-{NameOf(time)}", $"at one in {TextOf(time)}", time);
@@ -183,8 +183,8 @@ internal sealed class StudyInputs
     private IEnumerable<Level> ExecutionNodes()
     {
         string key = WorldFormat.Nodes.Key;
-        if ((text.World.Find(key) ?? variant.World.Profile.World.Find(key)) is not YamlMapping) return [];
-        int all = variant.World.Nodes.Count(node => node.Role == Role.Execution), step = int.Max(1, all / 3);
+        if ((text.World.Find(key) ?? variant.Network.Profile.World.Find(key)) is not YamlMapping) return [];
+        int all = variant.Network.Nodes.Count(node => node.Role == Role.Execution), step = int.Max(1, all / 3);
         return ((int[])[all - step, all + step])
             .Select(count => new Level(Invariant($"{count}"), Invariant($"with {count}"), count));
     }

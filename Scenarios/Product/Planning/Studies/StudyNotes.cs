@@ -11,7 +11,7 @@ internal static class StudyNotes
     /// <summary>The notes on a study, deduplicated across its variants.</summary>
     public static IEnumerable<string> Of(IReadOnlyList<RealStudy> variants) =>
     [
-        .. variants[0].Clock.Notes, .. Once(variants, one => [.. one.World.Notes, .. one.Waves.Notes]),
+        .. variants[0].Clock.Notes, .. Once(variants, one => [.. one.Network.Notes, .. one.Waves.Notes]),
         .. variants[0].Period.Notes,
         .. Once(variants, one => [.. OldBackups(one).Select(text => new Note("backups", text)),
             .. FewAffectedChunks(one), .. NeverReady(one), .. OpenEnd(one.Study), .. ShortSoak(one),
@@ -114,9 +114,9 @@ internal static class StudyNotes
     {
         if (real.Study.Rollout is { Canary: null } or { Gate: null or { Check: Upgrades.GateCheck.OwnResult } }
             || real.Study.Strategies.All(one => one == StrategySetup.Hcu)
-            || real.Study.Rollout.WaitsForCatchUp || real.World.LoadState <= real.Waves.CanaryLead)
+            || real.Study.Rollout.WaitsForCatchUp || real.Network.LoadState <= real.Waves.CanaryLead)
             yield break;
-        yield return new Note("short soak", $"an execution node can need {StudyText.Span(real.World.LoadState)} to "
+        yield return new Note("short soak", $"an execution node can need {StudyText.Span(real.Network.LoadState)} to "
             + "load its state, so the health gate can pass a canary that has executed nothing; write a longer 'soak', "
             + "or 'wait-for: caught-up'");
     }
@@ -124,7 +124,7 @@ internal static class StudyNotes
     private static IEnumerable<Note> NeverReady(RealStudy real)
     {
         bool hasOldJoiners = real.Study.Joiners?.OnOldImage > 0
-            && real.World.Joiners.Any(node => node.Role == Role.Consensus);
+            && real.Network.Joiners.Any(node => node.Role == Role.Consensus);
         if (real.Study.Strategies.Contains(StrategySetup.WhenReady) && (hasOldJoiners || real.Study.Rollout.Never > 0))
             yield return new Note("never ready", "under when-ready, consensus nodes that miss their wave or join with "
                 + "the old image can keep the version from ever activating, and such a run has no divergence from "
@@ -140,8 +140,8 @@ internal static class StudyNotes
         double enough = real.Clock.HasRealDurations || real.Clock.HasLongOutages ? 0.05 : 1;
         // An upper bound on chunks per second: every view has a block with its system chunk, and every transaction its
         // own collection.
-        double perSecond = (1 / real.World.TargetView.TotalSeconds)
-            + (real.World.PipelineSpec.Workload.CallsPerThousandSeconds / 1_000d);
+        double perSecond = (1 / real.Network.TargetView.TotalSeconds)
+            + (real.Network.PipelineSpec.Workload.CallsPerThousandSeconds / 1_000d);
         SimDuration time = real.WindowUntil - real.WavesFrom;
         double chunks = perSecond * time.TotalSeconds;
         if (chunks * share / StudyFormat.Everything >= enough) yield break;

@@ -41,8 +41,8 @@ internal static class StudyOutages
     /// execution and verification nodes, so that holds unless something else is timed by the rollout.</summary>
     public static bool IsRolloutIncidental(StudyVariant variant)
     {
-        (_, WrittenStudy study, StudyNetwork world) = variant;
-        bool upgradesScripts = world.PipelineSpec.Workload.ScriptsPerMillion > 0
+        (_, WrittenStudy study, StudyNetwork network) = variant;
+        bool upgradesScripts = network.PipelineSpec.Workload.ScriptsPerMillion > 0
             && study.Rollout.RolesInWaves(StrategySetup.Hcu).Contains(Role.Access);
         return study.Strategies.All(one => one == StrategySetup.Hcu) && !upgradesScripts
             && study is { Restores: null, Joiners: null, Change: { Bug: null, Rules: null }, Procedure.Outdated: null }
@@ -58,7 +58,7 @@ internal static class StudyOutages
     {
         if (variant.Study.Restarts is not { Every: null, For: { } offline }) return null;
         SimDuration resolved = SimDuration.Max(offline, Resolution);
-        return CompressionLimit.Of(resolved.Nanoseconds / variant.World.TargetView.Nanoseconds,
+        return CompressionLimit.Of(resolved.Nanoseconds / variant.Network.TargetView.Nanoseconds,
             $"a time offline of {StudyText.Interval(resolved)}", "as long as a block");
     }
 
@@ -79,20 +79,20 @@ internal static class StudyOutages
     public static SimDuration Overtime(StudyVariant variant) =>
         variant.Study.Restarts is not { For: { } offline, Every: var every } ? SimDuration.Zero
         : StudySchedule.Seconds((every is null ? SimDuration.Zero : offline) + offline.Times(1, 4)
-            + variant.World.SwapDelay + variant.World.LoadState.Times(2) + DivergenceWindow.FollowUp);
+            + variant.Network.SwapDelay + variant.Network.LoadState.Times(2) + DivergenceWindow.FollowUp);
 
     /// <summary>How long a consensus node is offline on average within a period, apart from its upgrade.</summary>
     public static SimDuration ConsensusOffline(StudyVariant variant, SimDuration period)
     {
-        (_, WrittenStudy study, StudyNetwork world) = variant;
+        (_, WrittenStudy study, StudyNetwork network) = variant;
         SimDuration ofSelected = study.Restarts switch
         {
             { Every: { } every, For: { } offline } => period.Times(offline.Nanoseconds, (every + offline).Nanoseconds),
             { Every: { } every } =>
-                period.Times(long.Min(world.Downtime.Nanoseconds, every.Nanoseconds), every.Nanoseconds),
+                period.Times(long.Min(network.Downtime.Nanoseconds, every.Nanoseconds), every.Nanoseconds),
             var once => once?.For ?? SimDuration.Zero,
         };
-        return ofSelected.Times(Selected(variant, Role.Consensus), CountOf(world, Role.Consensus));
+        return ofSelected.Times(Selected(variant, Role.Consensus), CountOf(network, Role.Consensus));
     }
 
     /// <summary>The outages of all sets in a sentence; null for none.</summary>
@@ -114,14 +114,14 @@ internal static class StudyOutages
                 + $"{StudyText.Interval(usual)} on average, and 'returns-with' needs 'for'; for one outage, write "
                 + $"'{RestartFormat.Example}'");
         if (real.Study.Restarts is not { For: { } offline } restarts) yield break;
-        SimDuration block = real.Clock.Real(real.World.TargetView);
+        SimDuration block = real.Clock.Real(real.Network.TargetView);
         if (restarts.Every is null && offline < block)
             yield return new Note("offline within a block", $"a simulated block stands for {StudyText.Span(block)}, so "
                 + $"a node that is offline for {StudyText.Interval(offline)} misses one block or none; its risk per "
                 + "exposed start is too high, so sweep such short times in a scenario of their own");
         // The chance that a selected node is offline at the activation.
         double share = restarts.Every is { } every ? offline.TotalSeconds / (every + offline).TotalSeconds : 1;
-        double ofConsensus = share * Selected(real.Variant, Role.Consensus) / CountOf(real.World, Role.Consensus);
+        double ofConsensus = share * Selected(real.Variant, Role.Consensus) / CountOf(real.Network, Role.Consensus);
         if (ofConsensus >= StallingShare)
             yield return new Note("consensus offline", Invariant($"about {100 * ofConsensus:0}% of the consensus ")
                 + "nodes are offline at once, so finalization may stall; to take only execution nodes offline, write "
@@ -153,17 +153,17 @@ internal static class StudyOutages
     /// <summary>The most nodes of a role that the selector can take.</summary>
     private static int Selected(StudyVariant variant, Role role)
     {
-        int all = CountOf(variant.World, role);
+        int all = CountOf(variant.Network, role);
         if (variant.Study.Restarts?.Of is not ({ } choice, _)) return all;
         if (choice.Role is { } other && other != role) return 0;
-        int matching = choice.Names is not { } names ? all : variant.World.Nodes.Count(node =>
+        int matching = choice.Names is not { } names ? all : variant.Network.Nodes.Count(node =>
             node.Role == role && names.Any(name => Reading.Nearest.IsSame(name.Text, node.Name)));
-        long? ofShare = choice.SharePerMillion * (choice.Role is null ? variant.World.Nodes.Count : matching)
+        long? ofShare = choice.SharePerMillion * (choice.Role is null ? variant.Network.Nodes.Count : matching)
             / StudyFormat.Everything;
         return (int)long.Min(matching, choice.Count ?? ofShare ?? matching);
     }
 
-    private static int CountOf(StudyNetwork world, Role role) => world.Nodes.Count(node => node.Role == role);
+    private static int CountOf(StudyNetwork network, Role role) => network.Nodes.Count(node => node.Role == role);
 
     private static string When(StudyRestarts restarts) => restarts.Every is { } every
         ? $"after {StudyText.Interval(every)} online on average"

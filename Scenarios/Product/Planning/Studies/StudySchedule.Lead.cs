@@ -88,7 +88,7 @@ internal sealed partial class StudySchedule
     /// <exception cref="ScenarioException">The sets differ in it, or a phase decides when nodes join.</exception>
     private (SimDuration Time, Place At)? WrittenJoinLead()
     {
-        WrittenStudy[] joined = [.. variants.Where(one => one.World.Joiners.Count > 0).Select(one => one.Real.Study)];
+        WrittenStudy[] joined = [.. variants.Where(one => one.Network.Joiners.Count > 0).Select(one => one.Real.Study)];
         if (joined.Select(one => one.Joiners!.Before).LastOrDefault(one => one is not null) is not { } before)
             return null;
         if (joined.Any(one => one.Joiners!.Before?.Time != before.Time))

@@ -15,7 +15,7 @@ internal sealed class StudyWaves
     private static readonly SimDuration UsualLength = SimDuration.FromSeconds(180);
 
     private readonly StudyRollout rollout;
-    private readonly StudyNetwork world;
+    private readonly StudyNetwork network;
     private readonly WrittenProcedure? own;
     private readonly Dictionary<Role, RoleWaves> roles;
 
@@ -26,10 +26,10 @@ internal sealed class StudyWaves
     private readonly RoleWaves? bottleneck;
 
     /// <summary>Plans each role's waves.</summary>
-    public StudyWaves(WrittenStudy study, StudyNetwork world)
+    public StudyWaves(WrittenStudy study, StudyNetwork network)
     {
-        (rollout, this.world, own) = (study.Rollout, world, study.OwnWaves);
-        roles = RolesFormat.All.ToDictionary(role => role, role => new RoleWaves(role, rollout, world));
+        (rollout, this.network, own) = (study.Rollout, network, study.OwnWaves);
+        roles = RolesFormat.All.ToDictionary(role => role, role => new RoleWaves(role, rollout, network));
         RoleWaves[] upgraded = [.. rollout.Roles.Listed.Select(role => roles[role])];
         Batches = upgraded.Max(role => role.Batches);
         if (study.GoesOneByOne)
@@ -82,7 +82,7 @@ internal sealed class StudyWaves
 
     /// <summary>The longest time that a node needs from its start until the rollout counts it as back.</summary>
     public SimDuration CatchUp =>
-        rollout.Roles.Listed.Max(role => roles[role].Turn + roles[role].Comparison) - world.Downtime;
+        rollout.Roles.Listed.Max(role => roles[role].Turn + roles[role].Comparison) - network.Downtime;
 
     /// <summary>The time in which late operators restart all their nodes, within the offline limit.</summary>
     public SimDuration LateRestarts => rollout.Roles.Listed.Max(role => roles[role].Turn.Times(roles[role].AllBatches));
@@ -147,9 +147,9 @@ internal sealed class StudyWaves
     private IEnumerable<string> EditsToFit(SimDuration slot)
     {
         StudyRollout unlimited = rollout with { MaxOffline = StudyFormat.Everything };
-        if (rollout.Roles.Listed.All(role => new RoleWaves(role, unlimited, world).LeastSlot <= slot))
+        if (rollout.Roles.Listed.All(role => new RoleWaves(role, unlimited, network).LeastSlot <= slot))
             yield return "a larger 'max-offline'";
-        SimDuration downtime = world.Downtime - world.StartUp;
+        SimDuration downtime = network.Downtime - network.StartUp;
         if (rollout.Roles.Listed.All(role => roles[role].LeastSlot - downtime.Times(roles[role].Batches) < slot))
             yield return "a shorter 'downtime' under 'operators'";
     }
@@ -177,7 +177,8 @@ internal sealed class StudyWaves
 
     /// <summary>Builds a procedure's rollout, which has all roles.</summary>
     private PlannedRollout RolloutOf(WrittenProcedure procedure, StrategySetup strategy, SimDuration from) =>
-        new("new", UpgradePlan.Named(rollout.RolesUnder(strategy).SelectMany(world.Upgraded).Select(node => node.Name)),
+        new("new",
+            UpgradePlan.Named(rollout.RolesUnder(strategy).SelectMany(network.Upgraded).Select(node => node.Name)),
             from, procedure.Within ?? Length, Never: rollout.Never)
         { Procedure = procedure.Code.Name };
 
@@ -212,6 +213,6 @@ internal sealed class StudyWaves
     }
 
     private YamlMapping FoundersOf(Role role) => Yaml.Mapping(("role", NodesFormat.NameOf(role)),
-        ("except", world.Joiners.Concat(world.Outdated).Where(node => node.Role == role)
+        ("except", network.Joiners.Concat(network.Outdated).Where(node => node.Role == role)
             .Select(node => Yaml.Quoted(node.Name))));
 }

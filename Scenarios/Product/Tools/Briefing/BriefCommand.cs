@@ -74,7 +74,7 @@ public sealed class BriefCommand(
         if (made.Folder is null || !made.Outcomes.ContainsKey(rehearsals[0].Name)) return made.Code;
         Outcome[] outcomes = [.. rehearsals.Select(one => made.Outcomes.GetValueOrDefault(one.Name)).OfType<Outcome>()];
         Rehearsal[] trials =
-            [.. FailureCause.Of(order, outcomes).Select(trouble => trouble.Trial(order)).OfType<Rehearsal>()];
+            [.. FailureCause.Of(order, outcomes).Select(cause => cause.Trial(order)).OfType<Rehearsal>()];
         if (made.Code == ExitCode.Ok && trials.Length > 0)
         {
             progress.Write("Simulating the runbook's recovery steps.\n");

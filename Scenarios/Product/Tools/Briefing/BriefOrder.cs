@@ -169,7 +169,7 @@ public sealed partial record BriefOrder(
     public int FewerSeeds => (Seeds + 1) / 2;
 
     /// <summary>The profile's epoch lengths.</summary>
-    public EpochLengths Lengths => EpochLengths.Of(World)!;
+    public EpochLengths Lengths => EpochLengths.Of(NamedProfile)!;
 
     /// <summary>
     /// The number of collection clusters. Fewer than 12 collection nodes form a single cluster, since smaller clusters
@@ -186,11 +186,11 @@ public sealed partial record BriefOrder(
 
     /// <summary>The profile's processing times.</summary>
     internal ProcessingSpec Processing => Layers.Read(ProcessingFormat.Section, Pipeline.At,
-        [World.World.Find(WorldFormat.Processing.Key), .. World.Calibrations.Select(one => one.Layer)]);
+        [NamedProfile.World.Find(WorldFormat.Processing.Key), .. NamedProfile.Calibrations.Select(one => one.Layer)]);
 
-    private YamlMapping Pipeline => (YamlMapping)World.World.Find(WorldFormat.Pipeline.Key)!;
+    private YamlMapping Pipeline => (YamlMapping)NamedProfile.World.Find(WorldFormat.Pipeline.Key)!;
 
-    private Profile World => Format.Profile.Named(Profile);
+    private Profile NamedProfile => Format.Profile.Named(Profile);
 
     /// <summary>
     /// The scenario's <c>state</c> section, which places a run in the real epoch. Null if the DKG is not simulated, or

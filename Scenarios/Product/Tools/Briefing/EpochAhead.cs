@@ -72,8 +72,8 @@ public sealed partial record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, D
     public static EpochAhead Read(DateTime time, string path, string profile, IReadOnlyList<NodeSpec> nodes)
     {
         ProtocolSnapshot snapshot = SnapshotReader.Read(path);
-        Profile world = Profile.Named(profile);
-        List<string> notes = [.. new SnapshotLayer(snapshot, world, new Place(path, 1, 1), takesMembers: false).Notes];
+        Profile named = Profile.Named(profile);
+        List<string> notes = [.. new SnapshotLayer(snapshot, named, new Place(path, 1, 1), takesMembers: false).Notes];
         string members = SnapshotLayer.ByRole(snapshot.Active);
         string listed = SnapshotLayer.ByRole(role => nodes.Count(node => node.Role == role && node.Weight > 0));
         if (members.Length > 0 && members != listed)
@@ -85,7 +85,7 @@ public sealed partial record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, D
         if (age < 0 || age > snapshot.Epoch.Timing.TargetDurationSeconds)
             notes.Add($"{path}: its newest block is from {Words.Time(Math.Abs(age))} {(age < 0 ? "after" : "before")} "
                 + "the upgrade, so the epoch times are extrapolated; check them with a snapshot from that epoch");
-        return At(time, SavedState.Of(snapshot), EpochLengths.Of(world)!) with { Notes = notes };
+        return At(time, SavedState.Of(snapshot), EpochLengths.Of(named)!) with { Notes = notes };
     }
 
     private static EpochAhead Of(DateTime time, SavedState saved, EpochLengths lengths)

@@ -82,8 +82,8 @@ internal sealed record HaltRisk(string? Change, Frequency Whole, ProcedureCompar
 
     /// <summary>A sentence on the condition with the highest risk; empty if none raises it.</summary>
     private string Strained() => Compared?.Of(Compared.Best).MaxBy(cell => cell.Risk(Compared.Share).Value)
-        is { Strain: var strain } worst && strain != StressCondition.Healthy
-        ? $" If {strain.Heading.ToLowerInvariant()}, sealing halts in "
+        is { Stress: var stress } worst && stress != StressCondition.Healthy
+        ? $" If {stress.Heading.ToLowerInvariant()}, sealing halts in "
             + (worst.IsEstimated ? $"about {Share(worst.Risk(Compared.Share).Value)}." : $"{Runs(worst.Halts)}.")
         : "";
 

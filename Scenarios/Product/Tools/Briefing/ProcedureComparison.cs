@@ -38,7 +38,7 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
         [
             [
                 $"Expected downtime, and halt risk, {(Share < 1 ? "for this release" : "if every chunk changes")}",
-                .. StressCondition.All.Select(strain => strain.Heading),
+                .. StressCondition.All.Select(stress => stress.Heading),
             ],
             .. Timings.Select(IReadOnlyList<string> (one) =>
             [
@@ -104,7 +104,7 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
         from share in shares
         from outage in (SimDuration[])[ProcedureStudy.Outage, ProcedureStudy.RecordedOutage]
         from own in Of(timing)
-        select Minus(own.Downtimes(share, outage), Cells.Where(cell => cell.Strain == own.Strain)
+        select Minus(own.Downtimes(share, outage), Cells.Where(cell => cell.Stress == own.Stress)
             .Select(cell => cell.Downtimes(share, outage)).MinBy(Enumerable.Average)!);
 
     private string Lead()
@@ -129,12 +129,12 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
         from cell in Of(Best)
         from symptom in cell.Symptoms
         where !symptom.IsConsequence
-        let spared = Cells.Where(rival => rival.Strain == cell.Strain && !rival.Has(symptom.Kind))
+        let spared = Cells.Where(rival => rival.Stress == cell.Stress && !rival.Has(symptom.Kind))
             .Select(rival => $"'{rival.Timing.Name}'").ToArray()
-        group (cell.Strain, Symptom: symptom, Spared: spared) by symptom.Kind into same
+        group (cell.Stress, Symptom: symptom, Spared: spared) by symptom.Kind into same
         orderby same.Key
         let worst = same.MaxBy(one => (one.Spared.Length > 0, one.Symptom.Each.Count, one.Symptom.Worst.Size?.Value))
-        select $"With '{Best.Name}', {SymptomSentences.Clause(worst.Symptom)} {worst.Strain.Where}"
+        select $"With '{Best.Name}', {SymptomSentences.Clause(worst.Symptom)} {worst.Stress.Where}"
             + (worst.Spared.Length > 0 ? $", unlike with {Words.List(worst.Spared)}." : ", as with every procedure.");
 
     private IEnumerable<string> Verdict()

@@ -7,7 +7,7 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Scenarios.Briefing;
 
 /// <summary>The runs of one HCU procedure under one condition, in the order of their seeds.</summary>
-internal sealed record ProcedureRuns(VerifierTiming Timing, StressCondition Strain, IReadOnlyList<Measurement> Runs)
+internal sealed record ProcedureRuns(VerifierTiming Timing, StressCondition Stress, IReadOnlyList<Measurement> Runs)
 {
     /// <summary>Whether critical chunks give the risk at any share. Otherwise the runs that halted do.</summary>
     public bool IsEstimated => Runs.All(run => run.Risk is RiskBasis.Counted);

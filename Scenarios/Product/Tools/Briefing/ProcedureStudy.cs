@@ -61,15 +61,15 @@ internal sealed class ProcedureStudy(BriefOrder order)
     public ProcedureComparison? Run(Func<IReadOnlyList<YamlMapping>, IReadOnlyList<ScenarioOutcome>?> simulate)
     {
         IReadOnlyList<VerifierTiming> timings = order.Chosen is { } own ? [own] : VerifierTiming.Candidates(order);
-        (VerifierTiming Timing, StressCondition Strain)[] cells =
+        (VerifierTiming Timing, StressCondition Stress)[] cells =
             [.. from timing in timings from strain in StressCondition.All.Skip(1) select (timing, strain)];
-        YamlMapping[] scenarios = [Healthy(timings), .. cells.Select(cell => Cell(cell.Timing, cell.Strain))];
+        YamlMapping[] scenarios = [Healthy(timings), .. cells.Select(cell => Cell(cell.Timing, cell.Stress))];
         if (simulate(scenarios) is not { } outcomes) return null;
         ProcedureComparison compared = new(Share,
         [
             .. timings.Select(timing => new ProcedureRuns(timing, StressCondition.Healthy,
                 [.. outcomes[0].Runs.Where(run => run.Key.Set == timing.Name)])),
-            .. cells.Zip(outcomes.Skip(1), (cell, done) => new ProcedureRuns(cell.Timing, cell.Strain, done.Runs)),
+            .. cells.Zip(outcomes.Skip(1), (cell, done) => new ProcedureRuns(cell.Timing, cell.Stress, done.Runs)),
         ], order.IsShareKnown)
         { MostShare = (double)order.MostAffected / StudyFormat.Everything };
         if (order.Chosen is not null) return compared;
@@ -82,10 +82,10 @@ internal sealed class ProcedureStudy(BriefOrder order)
 
     /// <summary>One procedure under an adverse condition. Each is a scenario of its own, as most need a third of the
     /// longest one's time.</summary>
-    public YamlMapping Cell(VerifierTiming timing, StressCondition strain)
+    public YamlMapping Cell(VerifierTiming timing, StressCondition stress)
     {
-        (SimDuration height, SimDuration delay) = (Lead + timing.Before, strain.Late ?? SimDuration.Zero);
-        int late = strain.Late is null ? 0 : restarting.CountBy(node => node.Operator)
+        (SimDuration height, SimDuration delay) = (Lead + timing.Before, stress.Late ?? SimDuration.Zero);
+        int late = stress.Late is null ? 0 : restarting.CountBy(node => node.Operator)
             .Select(own => own.Value).DefaultIfEmpty().Max();
         string version = PlannedChange.NewVersion(isPatch: false);
         PlannedChange change = new(version, HeightAt(height), Share)
@@ -94,11 +94,11 @@ internal sealed class ProcedureStudy(BriefOrder order)
             ChangesSystemChunk = order.ChangesSystemChunk,
         };
         UpgradePlan plan = StrategySetup.Hcu.PlanFor(change)
-            .With("operators", ByHeight.Scripts.With(Mapping(("downtime", strain.Downtime))))
+            .With("operators", ByHeight.Scripts.With(Mapping(("downtime", stress.Downtime))))
             .With(HaltRiskFormat.Key.Key, order.ChangesSystemChunk ? null : HaltRiskFormat.Word) with
         {
             Drain = !timing.Drains ? null
-                : Mapping(("window", timing.After), ("absent-verifiers", late), ("absent-for", strain.Late)),
+                : Mapping(("window", timing.After), ("absent-verifiers", late), ("absent-for", stress.Late)),
             Rollouts =
             [
                 .. Restarts(0, Early, SimDuration.FromSeconds(1), SimDuration.Zero),
@@ -107,14 +107,14 @@ internal sealed class ProcedureStudy(BriefOrder order)
                     timing.Before + timing.After),
             ],
         };
-        SimDuration length = height + timing.After + delay + (strain.Downtime ?? SimDuration.Zero)
+        SimDuration length = height + timing.After + delay + (stress.Downtime ?? SimDuration.Zero)
             + Rest.Times(order.EmergencySealing is true ? 2 : 1);
         YamlNode[] images = [plan.Image("old", PlannedChange.OldVersion, false), plan.Image("new", version, true)];
-        return Scenario($"{timing.Name}-{strain.Name}", $"What if verifiers restart {timing.Text}? {strain.Heading}.",
+        return Scenario($"{timing.Name}-{stress.Name}", $"What if verifiers restart {timing.Text}? {stress.Heading}.",
             Math.Max(FewestSeeds, order.Seeds)).With(Mapping(
                 ("protocol", Mapping(("staking-views", order.Lengths.StakingViews), ("governance", plan.Governance))),
                 ("upgrade", plan.Written(images, "new", Rehearsal.Text)),
-                ("faults", strain == StressCondition.Backlog ? List(ByHeight.Backlog(height)) : null),
+                ("faults", stress == StressCondition.Backlog ? List(ByHeight.Backlog(height)) : null),
                 ("duration", Mapping(("time", length))), ("sets", List(Set(timing.Name, null))), ("may-halt", true)));
     }
 

@@ -46,9 +46,9 @@ public sealed class CheckCommand(
             : Baseline.None;
         using var budget = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         if (options.Budget is { } most) budget.CancelAfter(most);
-        CurrentResults tonight = new(file, run, baseline, output, error, columns);
-        int code = tonight.Make(budget.Token);
-        NewSeeds seeds = new(file, run, tonight.AsBaseline, output, error, columns);
+        CurrentResults current = new(file, run, baseline, output, error, columns);
+        int code = current.Make(budget.Token);
+        NewSeeds seeds = new(file, run, current.AsBaseline, output, error, columns);
         int tried = code <= ExitCode.ExpectationMissed && options.NewSeeds > 0
             ? seeds.Try(options.Night, options.NewSeeds, budget.Token)
             : ExitCode.Ok;
@@ -58,12 +58,12 @@ public sealed class CheckCommand(
         if (isCut && !isInterrupted)
             error.Write("the time limit (--budget) was reached; repeat the command to resume\n");
 
-        Check check = Judged(tonight.Compared(options.Night, baseline) with
+        Check check = Judged(current.Compared(options.Night, baseline) with
         {
             Found = seeds.Found,
             NewRuns = seeds.Runs,
             Unfinished = seeds.Unfinished,
-            Failed = [.. tonight.Failed.Concat(seeds.Failed).Select(RunNote.Of)],
+            Failed = [.. current.Failed.Concat(seeds.Failed).Select(RunNote.Of)],
             Unjudged = code is ExitCode.Inconsistent || tried is ExitCode.Inconsistent
                 ? Incomplete.InternalError
                 : code > ExitCode.ExpectationMissed ? Incomplete.RunsMissing : null,
@@ -73,28 +73,28 @@ public sealed class CheckCommand(
         {
             // Save the history even when interrupted: runs that halt are slow to simulate, so dropping interrupted
             // checks would undercount halts.
-            if (folder is not null && Saved(() => WithHistory(check, file, tonight, folder)) is { } problem)
+            if (folder is not null && Saved(() => WithHistory(check, file, current, folder)) is { } problem)
                 error.Write($"{problem}\n");
             return ExitCode.Interrupted;
         }
 
-        LastPassingBuild? quiet = folder is null ? null : new LastPassingBuild(Path.Combine(folder, "program"));
+        LastPassingBuild? lastPassing = folder is null ? null : new LastPassingBuild(Path.Combine(folder, "program"));
         AcceptedFile? before = folder is null ? null : new AcceptedFile(Path.Combine(folder, ReportPlace.Accepted));
         byte[] text = file.Files.Pack().Root;
         if (before is not null) check = check with { Edits = before.Edits(Path.GetFileName(run.File), text) };
-        if (quiet?.Older is { } older && check.Asked is { } first)
-            check = check with { Beginning = BeginningOf(tonight.Planned(first.Key), first, older, cancel) };
+        if (lastPassing?.Older is { } older && check.Asked is { } first)
+            check = check with { Beginning = BeginningOf(current.Planned(first.Key), first, older, cancel) };
         // Update the history even if runs with new seeds did not finish. Skip the update if runs with the file's seeds
         // are missing, as their median would be partial.
         string? unsaved = folder is null || code > ExitCode.ExpectationMissed ? null
-            : Saved(() => check = WithHistory(check, file, tonight, folder));
-        foreach (string note in tonight.CommaNotes.Except(check.IsUnchanged ? [] : tonight.Notes)
-            .Concat(tonight.ScopeIn(baseline).Notes())) output.Write($"{note}\n");
+            : Saved(() => check = WithHistory(check, file, current, folder));
+        foreach (string note in current.CommaNotes.Except(check.IsUnchanged ? [] : current.Notes)
+            .Concat(current.ScopeIn(baseline).Notes())) output.Write($"{note}\n");
         if (!isCut && !check.IsUnchanged)
-            check = CheckStory.Added(check, options.Accept is null ? tonight : null, seeds, run, error, budget.Token);
-        Tell(check, tonight.Notes);
+            check = CheckStory.Added(check, options.Accept is null ? current : null, seeds, run, error, budget.Token);
+        Tell(check, current.Notes);
         if (check.Unjudged is null && options.Accept is { } why)
-            check = Judged(tonight.Compared(options.Night, Accept(path, tonight, check, why)) with
+            check = Judged(current.Compared(options.Night, Accept(path, current, check, why)) with
             {
                 Found = seeds.Found,
                 NewRuns = seeds.Runs,
@@ -107,14 +107,14 @@ public sealed class CheckCommand(
             output.Write("note: the expectations that are not met no longer fail this check; they still fail 'run'\n");
         unsaved = Saved(() =>
         {
-            tonight.Keep(options.Night);
+            current.Keep(options.Night);
             if (check is not { Unjudged: null, HasChanged: false } || !run.Selection.HasAllScenarios) return;
-            quiet?.Keep();
+            lastPassing?.Keep();
             before?.Keep(text);
         }) ?? unsaved;
         if (unsaved is not null && check.IsUnchanged) check = check with { Unjudged = unsaved };
         else if (unsaved is not null) error.Write($"{unsaved}\n");
-        check = CheckFiles.Write(run, check, tonight.Page!, line => error.Write(line + "\n"));
+        check = CheckFiles.Write(run, check, current.Page!, line => error.Write(line + "\n"));
         if (check.Unjudged is { } unjudged) error.Write(Incomplete.Text(unjudged) + "\n");
         return code is ExitCode.Inconsistent || tried is ExitCode.Inconsistent ? ExitCode.Inconsistent
             : check.Unjudged is not null ? ExitCode.InputOutputFailure
@@ -128,10 +128,10 @@ public sealed class CheckCommand(
     }
 
     /// <summary>Adds a check to the history in the scenario file's results folder.</summary>
-    private Check WithHistory(Check check, ScenarioFile file, CurrentResults tonight, string folder)
+    private Check WithHistory(Check check, ScenarioFile file, CurrentResults current, string folder)
     {
-        PlannedRun[][] scenarios = [.. tonight.Chosen.GroupBy(one => one.Scenario).Select(one => one.ToArray())];
-        IReadOnlyList<RunLine> results = tonight.AsBaseline.Runs;
+        PlannedRun[][] scenarios = [.. current.Chosen.GroupBy(one => one.Scenario).Select(one => one.ToArray())];
+        IReadOnlyList<RunLine> results = current.AsBaseline.Runs;
         HistoryFolder history = new(Path.Combine(folder, HistoryFolder.Name));
         PastChecks past = new(history.Add(check.Night,
             [.. scenarios.Select(planned => HistoryEntry.Checked.Of(file, planned, results, check))]));
@@ -193,9 +193,9 @@ public sealed class CheckCommand(
         }
     }
 
-    private Baseline Accept(string path, CurrentResults tonight, Check check, string why)
+    private Baseline Accept(string path, CurrentResults current, Check check, string why)
     {
-        Baseline accepted = tonight.ScopeIn(check.Baseline).Accepting(tonight.AsBaseline, new(options.Night, why));
+        Baseline accepted = current.ScopeIn(check.Baseline).Accepting(current.AsBaseline, new(options.Night, why));
         NewFile.Replace(path, stream =>
         {
             using StreamWriter text = new(stream, new UTF8Encoding(false), leaveOpen: true);

@@ -46,13 +46,13 @@ internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> 
 
     /// <summary>The baseline after <c>--accept</c>. A scenario that lost the tag was not simulated, so it keeps its
     /// runs, for the checks that still select it.</summary>
-    public Baseline Accepting(Baseline tonight, Acceptance acceptance)
+    public Baseline Accepting(Baseline current, Acceptance acceptance)
     {
         Baseline untagged = baseline with
         {
             Runs = [.. baseline.Runs.Select(run => LostTag(run.Key.Scenario) is { } tag ? Without(run, tag) : run)],
         };
-        return untagged.With(tonight, scenario => Includes(scenario) && LostTag(scenario) is null, acceptance);
+        return untagged.With(current, scenario => Includes(scenario) && LostTag(scenario) is null, acceptance);
     }
 
     /// <summary>Notes on the checked scenarios whose tags differ from the accepted ones.</summary>

@@ -12,8 +12,8 @@ namespace FlowSim.Scenarios.Checking;
 internal static class CheckStory
 {
     /// <summary>Adds the story, unless the failing runs only have other metric values, or time runs out.</summary>
-    /// <param name="tonight">The runs with the file's seeds; null if they are being accepted.</param>
-    public static Check Added(Check check, CurrentResults? tonight, NewSeeds seeds, RunOptions options,
+    /// <param name="current">The runs with the file's seeds; null if they are being accepted.</param>
+    public static Check Added(Check check, CurrentResults? current, NewSeeds seeds, RunOptions options,
         TextWriter error, CancellationToken cancel)
     {
         var records = RecordStore.In(options.Out, line => error.Write(line + "\n"));
@@ -38,7 +38,7 @@ internal static class CheckStory
         }
 
         IEnumerable<PlannedRun> Changed(Func<ComparedRun, bool> isSo) =>
-            tonight is null ? [] : check.Runs.Where(isSo).Select(run => tonight.Planned(run.Key));
+            current is null ? [] : check.Runs.Where(isSo).Select(run => current.Planned(run.Key));
 
         bool IsTroubled(PlannedRun run) => records.Find(run) is { } record
             && RunCompletion.CompleteAlone(run, record).Measurement is var measured

@@ -89,7 +89,7 @@ internal sealed class CurrentResults(
         {
             nights = new Nights(Path.Combine(batch.Folder.FolderOf(run.File), "nights"));
             ILookup<RunKey, Expectation> unmet = JudgeBounds(on);
-            foreach (OnRecord world in on.Others.Prepend(on)) Take(world.OfAsked, unmet);
+            foreach (OnRecord runs in on.Others.Prepend(on)) Take(runs.OfAsked, unmet);
             foreach (OnRecord challenge in on.In([.. on.Scenario.Challenge.Except(on.Scenario.Conditions)]))
                 KeepAcceptedMisses(challenge.Scenario);
             if (on.Scenario.Challenge.Count > 0 && on.Completed.Count > 0)
@@ -122,11 +122,11 @@ internal sealed class CurrentResults(
     /// <summary>Compares the current results with a baseline. Runs without a result are omitted.</summary>
     public Check Compared(DateOnly night, Baseline accepted)
     {
-        Baseline tonight = AsBaseline;
+        Baseline current = AsBaseline;
         CheckScope scope = ScopeIn(accepted);
         ComparedRun[] runs =
         [
-            .. ComparedRun.Of(accepted, tonight, asked.Select(planned => planned.Key).ToHashSet(), scope.Includes)
+            .. ComparedRun.Of(accepted, current, asked.Select(planned => planned.Key).ToHashSet(), scope.Includes)
                 .Select(one => one.Now is null ? one with { LostTag = scope.LostTag(one.Key.Scenario) } : one),
         ];
         // If the file and its runs are unchanged, a new reversal can only come from a change in FlowSim's evaluation.
@@ -158,7 +158,7 @@ internal sealed class CurrentResults(
         };
         return check;
 
-        bool IsUnchanged(string scenario) => accepted.Files == tonight.Files
+        bool IsUnchanged(string scenario) => accepted.Files == current.Files
             && runs.All(one => one.IsUnchanged || one.Key.Origin.InFile != scenario);
     }
 

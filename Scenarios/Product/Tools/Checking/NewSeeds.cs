@@ -15,7 +15,7 @@ namespace FlowSim.Scenarios.Checking;
 /// <summary>Simulates every set with seeds derived from the date.</summary>
 /// <remarks>These runs have no baseline. A seed is the date followed by a counter, so each run is reproducible.
 /// </remarks>
-/// <param name="tonight">
+/// <param name="current">
 /// The results with the file's seeds. A failure that occurs with all of those seeds is known, and does not fail the
 /// check again.
 /// </param>
@@ -23,7 +23,7 @@ namespace FlowSim.Scenarios.Checking;
 /// <param name="error">Receives errors; must be synchronized.</param>
 /// <param name="columns">The terminal width; null if output is redirected.</param>
 internal sealed class NewSeeds(
-    ScenarioFile file, RunOptions run, Baseline tonight, TextWriter output, TextWriter error, int? columns)
+    ScenarioFile file, RunOptions run, Baseline current, TextWriter output, TextWriter error, int? columns)
 {
     private const ulong PerNight = 1000;
 
@@ -156,7 +156,7 @@ internal sealed class NewSeeds(
     private bool IsKnown(PlannedRun planned, string word) => LinesOf(planned).All(one => one.Is(word));
 
     private IEnumerable<RunLine> LinesOf(PlannedRun planned) =>
-        tonight.Runs.Where(one => (one.Key with { Seed = 0 }) == (planned.Key with { Seed = 0 }));
+        current.Runs.Where(one => (one.Key with { Seed = 0 }) == (planned.Key with { Seed = 0 }));
 }
 
 /// <summary>An adverse event in a run with a new seed, whether or not it fails the check.</summary>

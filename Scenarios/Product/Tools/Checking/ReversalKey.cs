@@ -14,9 +14,9 @@ internal static class ReversalKey
     {
         List<string> turns = [];
         if (answer.Turned.Count > 0)
-            turns.Add($"turns to {Named(answer.Turned, world => $"{world.VerdictName} with {world.Name}")}");
+            turns.Add($"turns to {Named(answer.Turned, variant => $"{variant.VerdictName} with {variant.Name}")}");
         if (answer.MayTurn.Count > 0)
-            turns.Add($"may turn with {Named(answer.MayTurn, world => $"{world.Name} ({SoFar(answer, world)})")}");
+            turns.Add($"may turn with {Named(answer.MayTurn, variant => $"{variant.Name} ({SoFar(answer, variant)})")}");
         return $"{scenario}: {answer.Question.Text}: {answer.Assumed.VerdictName} {string.Join("; it ", turns)}";
     }
 
@@ -30,7 +30,7 @@ internal static class ReversalKey
             : $"{answer.Format(figure)} {unit} so far";
     }
 
-    private static string Named(IReadOnlyList<AnswerThere> worlds, Func<AnswerThere, string> name) =>
-        string.Join(", ", worlds.Take(MostNamed).Select(name))
-        + (worlds.Count > MostNamed ? FormattableString.Invariant($" and {worlds.Count - MostNamed} more") : "");
+    private static string Named(IReadOnlyList<AnswerThere> variants, Func<AnswerThere, string> name) =>
+        string.Join(", ", variants.Take(MostNamed).Select(name))
+        + (variants.Count > MostNamed ? FormattableString.Invariant($" and {variants.Count - MostNamed} more") : "");
 }

@@ -29,7 +29,7 @@ internal sealed class InputSensitivity
         {
             try
             {
-                Scenario[] varied = [.. scenario.Chances.WorldsUnder(name).Prepend(name).Select(Varied)];
+                Scenario[] varied = [.. scenario.Chances.VariantsUnder(name).Prepend(name).Select(Varied)];
                 Plan.Of(file with { Scenarios = varied });
                 if (assumed is null || SharesIn(varied[0]) is not { } there)
                 {
@@ -61,8 +61,8 @@ internal sealed class InputSensitivity
         Simulated = simulated;
         Result = new VariedInputs([.. simulated.Select(one => one.Name)], estimated, reversals, skipped);
 
-        Scenario Varied(string world) =>
-            ScenarioFile.Resolve(source.Text with { Seeds = [scenario.Seeds[0]] }, scenario.Format, files, world);
+        Scenario Varied(string variant) =>
+            ScenarioFile.Resolve(source.Text with { Seeds = [scenario.Seeds[0]] }, scenario.Format, files, variant);
     }
 
     /// <summary>The variants that need simulation.</summary>

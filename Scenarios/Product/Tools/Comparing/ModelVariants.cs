@@ -11,25 +11,25 @@ namespace FlowSim.Scenarios.Running;
 /// <summary>The model variants obtained by varying a scenario's assumptions.</summary>
 internal sealed class ModelVariants
 {
-    private readonly List<(string Name, string Assumption, string Instead)> worlds = [];
+    private readonly List<(string Name, string Assumption, string Instead)> alternatives = [];
     private readonly List<CombinedVariant> combined = [];
 
     /// <summary>Varies one assumption at a time, dropping variants whose runs equal the base case's.</summary>
     public ModelVariants(
         ScenarioFile file, Scenario scenario, params IEnumerable<(string Name, string Assumption, string Instead)> more)
     {
-        worlds.AddRange(Of(scenario.Assumed).Concat(more));
+        alternatives.AddRange(Of(scenario.Assumed).Concat(more));
         Unfit = [.. Of(scenario.Assumed.Where(one => InputFile.IsBuiltIn(one.Name.At.File)))
-            .Select(world => world.Name).Where(world => !Fits(file, scenario, world))];
-        worlds.RemoveAll(world => Unfit.Contains(world.Name));
+            .Select(variant => variant.Name).Where(variant => !Fits(file, scenario, variant))];
+        alternatives.RemoveAll(variant => Unfit.Contains(variant.Name));
         ScenarioFile varied = file.With(scenario, Names);
         ILookup<string, string> runs = Plan.Of(varied).ToLookup(run => run.Scenario.Name, run => run.Id);
-        bool IsSame(string world) => runs[OtherWorlds.NameIn(scenario.Name, world)].SequenceEqual(runs[scenario.Name]);
-        NotVaried = [.. worlds.GroupBy(world => world.Assumption, world => world.Name)
+        bool IsSame(string name) => runs[OtherWorlds.NameIn(scenario.Name, name)].SequenceEqual(runs[scenario.Name]);
+        NotVaried = [.. alternatives.GroupBy(variant => variant.Assumption, variant => variant.Name)
             .Where(variants => variants.All(IsSame)).Select(variants => variants.Key), .. Unfit];
         // A variant that the sets cancel needs no runs, but must be reported as not tested.
-        worlds.RemoveAll(world => IsSame(world.Name) && !varied.Scenarios.Any(one =>
-            one.Cancelled.Count > 0 && one.Name.Equals(OtherWorlds.NameIn(scenario.Name, world.Name), Ordinal)));
+        alternatives.RemoveAll(variant => IsSame(variant.Name) && !varied.Scenarios.Any(one =>
+            one.Cancelled.Count > 0 && one.Name.Equals(OtherWorlds.NameIn(scenario.Name, variant.Name), Ordinal)));
     }
 
     /// <summary>
@@ -67,13 +67,13 @@ internal sealed class ModelVariants
     /// Whether a built-in profile's variant applies to a scenario and its conditions. A share of a small network may be
     /// less than one node, for example, and the user cannot edit the profile.
     /// </summary>
-    private static bool Fits(ScenarioFile file, Scenario scenario, string world)
+    private static bool Fits(ScenarioFile file, Scenario scenario, string variant)
     {
         WrittenScenario text = ScenarioFormat.Section.Read(LoneScenario.Of(file.Files.Root, scenario));
         try
         {
             foreach (string name in text.Conditions.Where(one => one.World.Entries.Count > 0)
-                .Select(one => $"{one.Name.Text},{world}").Prepend(world))
+                .Select(one => $"{one.Name.Text},{variant}").Prepend(variant))
                 ScenarioFile.Resolve(text with { Seeds = [scenario.Seeds[0]] }, scenario.Format, file.Files, name);
             return true;
         }
@@ -116,7 +116,7 @@ internal sealed class ModelVariants
             code > ExitCode.ExpectationMissed ? code : Math.Max(code, vary(file, scenario)));
     }
 
-    public IEnumerable<string> Names => worlds.Select(world => world.Name);
+    public IEnumerable<string> Names => alternatives.Select(variant => variant.Name);
 
     /// <summary>
     /// The assumptions that could not be varied, for instance because the scenario sets their values itself.
@@ -133,7 +133,7 @@ internal sealed class ModelVariants
     /// Whether a model variant changes an upgrade-study input that is not listed under the scenario's <c>assumed</c>
     /// key.
     /// </summary>
-    public bool IsOfInput(string? world) => world?.Split(',').Intersect(Inputs?.Simulated ?? []).Any() == true;
+    public bool IsOfInput(string? variant) => variant?.Split(',').Intersect(Inputs?.Simulated ?? []).Any() == true;
 
     /// <summary>
     /// Drops the variants of study inputs not listed under <c>assumed</c>, which must not affect the exit code.
@@ -158,9 +158,9 @@ internal sealed class ModelVariants
             string of = study.Answers.Count == 1 ? "" : $" {answer.Question.Metric.Name} of {answer.Question.Text}";
             foreach ((string end, IReadOnlyList<AnswerThere> otherwise) in answer.Extremes)
             {
-                string name = OtherWorlds.NameOf(otherwise.Select(world => (world.Assumption, world.Instead)));
+                string name = OtherWorlds.NameOf(otherwise.Select(variant => (variant.Assumption, variant.Instead)));
                 if (Names.Contains(name)) continue;
-                worlds.Add((name, VariedAnswer.Together, end + of));
+                alternatives.Add((name, VariedAnswer.Together, end + of));
                 combined.Add(new CombinedVariant(end + of, name.Split(',')));
             }
         }
@@ -169,9 +169,9 @@ internal sealed class ModelVariants
     /// <summary>Builds the sensitivity study from the runs of all variants.</summary>
     public SensitivityStudy StudyOf(OnRecord made) => SensitivityStudy.Of(made.Comparable,
     [
-        .. from world in worlds
+        .. from variant in alternatives
            from other in made.Others
-           where other.Scenario.World == world.Name
-           select new OtherRuns(world.Assumption, world.Instead, other.Comparable),
+           where other.Scenario.World == variant.Name
+           select new OtherRuns(variant.Assumption, variant.Instead, other.Comparable),
     ], made.Scenario.Criteria);
 }

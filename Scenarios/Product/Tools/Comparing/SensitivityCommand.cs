@@ -48,14 +48,14 @@ public sealed class SensitivityCommand(RunOptions options, TextWriter output, Te
         var inputs = InputSensitivity.Of(file, scenario);
         ScenarioResult? estimates = HasEstimates(scenario) ? inputs!.WithoutRuns : null;
         if (estimates is not null) new TerminalExporter(output, columns) { IsShort = options.IsShort }.Head(estimates);
-        ModelVariants? worlds = OnlyEstimates ? null : ModelVariants.Of(file, scenario, inputs);
-        if (worlds is null || (estimates is not null && !worlds.Names.Any()))
+        ModelVariants? variants = OnlyEstimates ? null : ModelVariants.Of(file, scenario, inputs);
+        if (variants is null || (estimates is not null && !variants.Names.Any()))
         {
             options.OnResult?.Invoke(ResultText.WithAnswer(estimates!));
             return ExitCode.Ok;
         }
 
-        if (!worlds.Names.Any())
+        if (!variants.Names.Any())
             throw new ScenarioException($"scenario {scenario.Name}: it sets all assumed values itself, so nothing "
                 + "varies; add other assumptions under 'assumed'");
         int code = Make(isLast: false);
@@ -63,18 +63,18 @@ public sealed class SensitivityCommand(RunOptions options, TextWriter output, Te
 
         int Make(bool isLast)
         {
-            Batch batch = new(file.With(scenario, worlds.Names), options, output, error, columns)
+            Batch batch = new(file.With(scenario, variants.Names), options, output, error, columns)
             {
                 IsContinued = isLast,
                 PublishesFailures = isLast,
-                Worlds = [.. worlds.Names],
+                Worlds = [.. variants.Names],
             };
             PlannedRun[] runs = [.. batch.Plan.Where(run => run.Scenario.Name.Equals(scenario.Name, Ordinal))];
             if (!isLast) ModelVariants.TellCost(runs, batch, options, output);
             foreach (OnRecord on in batch.Simulate(runs, cancel))
             {
-                if (isLast) batch.Export(Evaluation.Of(on, _ => VariantEvaluation.Sensitivity(on, worlds)));
-                else worlds.AddExtremes(worlds.Listed(worlds.StudyOf(on)));
+                if (isLast) batch.Export(Evaluation.Of(on, _ => VariantEvaluation.Sensitivity(on, variants)));
+                else variants.AddExtremes(variants.Listed(variants.StudyOf(on)));
             }
 
             return batch.Finish();
@@ -106,20 +106,20 @@ public sealed class RobustnessCommand(RunOptions options, TextWriter output, Tex
     private int Try(ScenarioFile file, Scenario scenario, CancellationToken cancel)
     {
         ModelVariants varied = new(file, scenario);
-        string[] worlds =
+        string[] names =
         [
             .. from condition in scenario.Conditions.Prepend("")
                from instead in varied.Names.Prepend("")
-               let world = string.Join(',', ((string[])[condition, instead]).Where(part => part.Length > 0))
-               where world.Length > 0
-               select world,
+               let name = string.Join(',', ((string[])[condition, instead]).Where(part => part.Length > 0))
+               where name.Length > 0
+               select name,
         ];
-        if (worlds.Length == 0)
+        if (names.Length == 0)
             throw new ScenarioException($"scenario {scenario.Name} has nothing to vary; add entries under "
                 + "'conditions' or 'assumed'");
-        Batch batch = new(file.With(scenario, worlds), options, output, error, columns)
+        Batch batch = new(file.With(scenario, names), options, output, error, columns)
         {
-            Worlds = worlds,
+            Worlds = names,
             PublishesFailures = true,
         };
         PlannedRun[] runs = [.. batch.Plan.Where(run => run.Scenario.Name.Equals(scenario.Name, Ordinal))];

@@ -12,7 +12,7 @@ public static class RunTables
     /// <summary>One row per run. Censored values are plain numbers; the column <c>bounds</c> lists them.</summary>
     public static readonly ParquetTable<Measurement> Runs = new("runs", Column<Measurement>.NewestLast(
     [
-        .. WithWorld([.. RunsCsv.Columns.Take(RunsCsv.ColumnsOf020)], run => run.Key),
+        .. WithVariantColumn([.. RunsCsv.Columns.Take(RunsCsv.ColumnsOf020)], run => run.Key),
         new("bounds", "The censored columns of this row (the run ended first): the true value is "
             + "at least (>=) or at most (<=) the one given, or unknown (?).",
             run => BoundsOf(run.Values.Where(value => !run.IsNew(value.Name)))),
@@ -27,7 +27,7 @@ public static class RunTables
     /// <summary>A row for each view of a run.</summary>
     public static readonly ParquetTable<(Measurement Run, ViewRow View)> Views = new("views",
     [
-        .. WithWorld(ViewsCsv.Columns, view => view.Run.Key),
+        .. WithVariantColumn(ViewsCsv.Columns, view => view.Run.Key),
         Compression<(Measurement Run, ViewRow View)>(view => view.Run),
     ]);
 
@@ -36,7 +36,7 @@ public static class RunTables
             + "simulated. Null if another build did not store it.",
         row => run(row).CompressionFactor is { } factor ? new Bounded(factor, Bound.None) : (Bounded?)null);
 
-    private static IReadOnlyList<Column<TRow>> WithWorld<TRow>(
+    private static IReadOnlyList<Column<TRow>> WithVariantColumn<TRow>(
         IReadOnlyList<Column<TRow>> columns, Func<TRow, RunKey> key) =>
     [
         columns[0],

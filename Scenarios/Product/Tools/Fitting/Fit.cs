@@ -20,34 +20,35 @@ internal sealed class Fit
     /// </summary>
     private const double Strange = 3;
 
-    private readonly Mixture worlds;
-    private readonly IReadOnlyList<IObservation> witnesses;
-    private readonly Covariance[] scatters;
+    private readonly Mixture mixture;
+    private readonly IReadOnlyList<IObservation> observations;
+    private readonly Covariance[] covariances;
     private readonly double[] data;
     private readonly FittedMixture nearest;
 
     /// <summary>Fits the models to the measurements.</summary>
-    /// <param name="witnesses">The measurements.</param>
-    /// <param name="doubts">The assumptions to test; all must share one base model.</param>
-    public Fit(IReadOnlyList<IObservation> witnesses, IReadOnlyList<UncertainAssumption> doubts)
+    /// <param name="observations">The measurements.</param>
+    /// <param name="assumptions">The assumptions to test; all must share one base model.</param>
+    public Fit(IReadOnlyList<IObservation> observations, IReadOnlyList<UncertainAssumption> assumptions)
     {
-        Held = doubts[0].Choices[doubts[0].Held];
-        Candidate[] choices = [Held, .. doubts.SelectMany(doubt => doubt.Choices.Where((_, i) => i != doubt.Held))];
-        this.witnesses = witnesses;
-        scatters = [.. witnesses.Select(witness => witness.ScatterOf(choices, Held))];
-        double[][] middle = [.. witnesses.Select(witness => witness.Of(Held))];
-        double[] Apart(Func<IObservation, double[]> figures) => [.. witnesses.SelectMany((witness, i) =>
-            scatters[i].Scaled([.. figures(witness).Zip(middle[i], (one, other) => one - other)]))];
-        worlds = new Mixture([.. doubts.Select(doubt =>
-            doubt.Choices.Select(choice => Apart(witness => witness.Of(choice))).ToArray())]);
-        data = Apart(witness => witness.Measured);
-        nearest = worlds.Nearest(data);
+        Held = assumptions[0].Choices[assumptions[0].Held];
+        Candidate[] choices =
+            [Held, .. assumptions.SelectMany(uncertain => uncertain.Choices.Where((_, i) => i != uncertain.Held))];
+        this.observations = observations;
+        covariances = [.. observations.Select(observation => observation.CovarianceOf(choices, Held))];
+        double[][] middle = [.. observations.Select(observation => observation.Of(Held))];
+        double[] Apart(Func<IObservation, double[]> figures) => [.. observations.SelectMany((observation, i) =>
+            covariances[i].Scaled([.. figures(observation).Zip(middle[i], (one, other) => one - other)]))];
+        mixture = new Mixture([.. assumptions.Select(uncertain =>
+            uncertain.Choices.Select(choice => Apart(observation => observation.Of(choice))).ToArray())]);
+        data = Apart(observation => observation.Measured);
+        nearest = mixture.Nearest(data);
         Misfit = nearest.Distance / data.Length;
-        Indication[] all = [.. doubts.Select(Judged)];
-        Findings = [.. all.Where(one => one.Doubt.Parameter is null)];
-        Parameters = [.. all.Where(one => one.Doubt.Parameter is not null)];
-        Figures = [.. witnesses.SelectMany((witness, i) => witness.Names.Select((name, figure) =>
-            (name, witness.Measured[figure], middle[i][figure])))];
+        Indication[] all = [.. assumptions.Select(Judged)];
+        Findings = [.. all.Where(one => one.Assumption.Parameter is null)];
+        Parameters = [.. all.Where(one => one.Assumption.Parameter is not null)];
+        Figures = [.. observations.SelectMany((observation, i) => observation.Names.Select((name, figure) =>
+            (name, observation.Measured[figure], middle[i][figure])))];
     }
 
     /// <summary>The best model's chi-square per statistic, relative to sampling and model error. Up to 1 is a good
@@ -101,16 +102,16 @@ internal sealed class Fit
 
     /// <summary>Compares one more model with the data.</summary>
     public ProfileCheck Check(Candidate model, double viewSeconds) => new(
-        witnesses.SelectMany((witness, i) => scatters[i].Scaled(
-            [.. witness.Measured.Zip(witness.Of(model), (one, other) => one - other)])).Sum(apart => apart * apart),
+        observations.SelectMany((observation, i) => covariances[i].Scaled(
+            [.. observation.Measured.Zip(observation.Of(model), (one, other) => one - other)])).Sum(gap => gap * gap),
         data.Length, viewSeconds,
-        model.Runs.SelectMany(CandidateWorlds.TimesOf).Average(seconds => (double?)seconds));
+        model.Runs.SelectMany(CandidateModels.TimesOf).Average(seconds => (double?)seconds));
 
-    private Indication Judged(UncertainAssumption doubt, int assumption) => new(doubt,
-        [.. doubt.Choices.Select((_, choice) => Off(assumption, Unit(doubt, choice)) / Clear)],
+    private Indication Judged(UncertainAssumption uncertain, int assumption) => new(uncertain,
+        [.. uncertain.Choices.Select((_, choice) => Off(assumption, Unit(uncertain, choice)) / Clear)],
         nearest.Weights[assumption])
     {
-        Range = RangeOf(doubt, assumption),
+        Range = RangeOf(uncertain, assumption),
     };
 
     /// <summary>
@@ -118,14 +119,14 @@ internal sealed class Fit
     /// those weights are imposed.
     /// </summary>
     private double Off(int assumption, double[] weights) => IsStrange ? 0
-        : (worlds.Nearest(data, (assumption, weights)).Distance - nearest.Distance) / Math.Max(1, Misfit);
+        : (mixture.Nearest(data, (assumption, weights)).Distance - nearest.Distance) / Math.Max(1, Misfit);
 
     /// <summary>The confidence interval and best estimate of a processing time. Null if the model fits poorly, as the
     /// estimate would absorb the misfit.</summary>
-    private CostRange? RangeOf(UncertainAssumption doubt, int assumption)
+    private CostRange? RangeOf(UncertainAssumption uncertain, int assumption)
     {
         const int Steps = 10;
-        if (doubt.Cost is not { Medians: var medians } || Misfit > 1) return null;
+        if (uncertain.Cost is not { Medians: var medians } || Misfit > 1) return null;
         int[] rising = [.. Enumerable.Range(0, medians.Count).OrderBy(choice => medians[choice])];
         List<(double Median, double Off)> tried = [];
         for (int step = 0; step <= Steps * (rising.Length - 1); step++)
@@ -145,8 +146,8 @@ internal sealed class Fit
                 likely[^1] == tried[^1].Median ? null : likely[^1]);
     }
 
-    private static double[] Unit(UncertainAssumption doubt, int choice) =>
-        [.. doubt.Choices.Select((_, i) => i == choice ? 1.0 : 0)];
+    private static double[] Unit(UncertainAssumption uncertain, int choice) =>
+        [.. uncertain.Choices.Select((_, i) => i == choice ? 1.0 : 0)];
 }
 
 /// <summary>The verdict on an assumption.</summary>
@@ -165,14 +166,14 @@ internal enum Saying
 /// <summary>The test result for an assumption and its alternatives.</summary>
 /// <param name="Against">The evidence against each choice; above 1 rejects it.</param>
 /// <param name="Weights">Each choice's weight in the best model.</param>
-internal sealed record Indication(UncertainAssumption Doubt, IReadOnlyList<double> Against,
+internal sealed record Indication(UncertainAssumption Assumption, IReadOnlyList<double> Against,
     IReadOnlyList<double> Weights)
 {
     /// <summary>The candidate models that the data do not reject.</summary>
-    public IReadOnlyList<Candidate> Left => [.. Doubt.Choices.Where((_, i) => Against[i] <= 1)];
+    public IReadOnlyList<Candidate> Left => [.. Assumption.Choices.Where((_, i) => Against[i] <= 1)];
 
     /// <summary>The candidate models that the data reject.</summary>
-    public IReadOnlyList<Candidate> Out => [.. Doubt.Choices.Where((_, i) => Against[i] > 1)];
+    public IReadOnlyList<Candidate> Out => [.. Assumption.Choices.Where((_, i) => Against[i] > 1)];
 
     public Saying Saying => Against[0] > 1 ? Saying.Contradicted : Left.Count == 1 ? Saying.Settled : Saying.Open;
 
@@ -180,7 +181,7 @@ internal sealed record Indication(UncertainAssumption Doubt, IReadOnlyList<doubl
     /// The index of this assumption's value in the next round's base model: the current value or, if that is rejected,
     /// the best-fitting one.
     /// </summary>
-    public int ToHold => Against[Doubt.Held] <= 1 ? Doubt.Held : Best;
+    public int ToHold => Against[Assumption.Held] <= 1 ? Assumption.Held : Best;
 
     /// <summary>
     /// The index of this assumption's value in the fitted profile: the original value or, if that is rejected, the
@@ -286,15 +287,15 @@ internal sealed class Covariance
 {
     private readonly double[][] factor;
 
-    /// <param name="worlds">For each model, the statistics of several windows.</param>
+    /// <param name="models">For each model, the statistics of several windows.</param>
     /// <param name="part">The variance of a difference of means, relative to one window's.</param>
     /// <param name="limits">The model error of each statistic.</param>
-    public Covariance(IReadOnlyList<double[][]> worlds, double part, IReadOnlyList<double> limits)
+    public Covariance(IReadOnlyList<double[][]> models, double part, IReadOnlyList<double> limits)
     {
-        int figures = worlds[0][0].Length;
+        int figures = models[0][0].Length;
         double[][] covariance = [.. Enumerable.Range(0, figures).Select(_ => new double[figures])];
-        double free = worlds.Sum(stretches => stretches.Length - 1);
-        foreach (double[][] stretches in worlds)
+        double free = models.Sum(stretches => stretches.Length - 1);
+        foreach (double[][] stretches in models)
         {
             double[] mean = BlockIntervalStatistics.Mean(stretches);
             foreach (double[] one in stretches)

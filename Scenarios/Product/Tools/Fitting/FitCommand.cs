@@ -44,22 +44,22 @@ public sealed class FitCommand(IReadOnlyList<string> files, InputFile profile, i
         if (MeasuredData.Of(files, error, cancel) is not { } data) return ExitCode.Interrupted;
         var known = KnownNetwork.Of(data, start);
         NodeParameters parameters = new(start, given, known.ViewSeconds);
-        IReadOnlyList<IObservation> witnesses = data.Witnesses(known.ViewSeconds);
+        IReadOnlyList<IObservation> observations = data.Observations(known.ViewSeconds);
         ResultsFolder results = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
         Result = new FitResult(data, known);
         output.Write($"{FitText.Lead(Result)}\n");
         data.Use.Write(output);
         foreach (string note in data.Chain.Notes) error.Write($"note: {note}\n");
-        if (witnesses.Count == 0 && !data.Steady.IsDisturbed)
+        if (observations.Count == 0 && !data.Steady.IsDisturbed)
         {
             output.Write("\nThese data test no assumption: all remain open, and no profile was written.\n");
             return ExitCode.Ok;
         }
 
         var from = (YamlMapping)YamlText.Parse(profile);
-        CandidateWorlds worlds = new(known, seeds, options, output, error, columns);
-        (Fit? fit, int code) = witnesses.Count == 0 ? (null, ExitCode.Ok)
-            : Closest(witnesses, worlds, from, parameters, cancel);
+        CandidateModels models = new(known, seeds, options, output, error, columns);
+        (Fit? fit, int code) = observations.Count == 0 ? (null, ExitCode.Ok)
+            : Closest(observations, models, from, parameters, cancel);
         if (code != ExitCode.Ok) return code;
         string source = string.Join(", ", files.Select(Path.GetFileName));
         string path = Path.ChangeExtension(options.File, null) + "-network.yaml";
@@ -91,8 +91,8 @@ public sealed class FitCommand(IReadOnlyList<string> files, InputFile profile, i
                 ProfileCheck here = new(null, 0, known.ViewSeconds, null) { IsDisturbed = data.Steady.IsDisturbed };
                 if (fit is not null && !here.IsDisturbed)
                 {
-                    (Candidate? runs, int failure) = worlds.Check(fitted.Of(parameters.OfProfile(attempt)),
-                        known.HasOwnPace || witnesses.Any(witness => witness.NeedsRuns), cancel);
+                    (Candidate? runs, int failure) = models.Check(fitted.Of(parameters.OfProfile(attempt)),
+                        known.HasOwnPace || observations.Any(observation => observation.NeedsRuns), cancel);
                     if (runs is null) return failure;
                     here = fit.Check(runs, known.ViewSeconds);
                 }
@@ -114,7 +114,7 @@ public sealed class FitCommand(IReadOnlyList<string> files, InputFile profile, i
     {
         if (fit is not { Parameters.Count: > 0, IsStrange: false }) return [parameters.Plausible];
         double[] estimates = [.. fit.Parameters.Select(one => Math.Round(
-            one.Doubt.Parameter!.Levels.Zip(one.Weights, (level, weight) => level * weight).Sum(), 2))];
+            one.Assumption.Parameter!.Levels.Zip(one.Weights, (level, weight) => level * weight).Sum(), 2))];
         double[] cautious = [.. fit.Parameters.Select((one, i) =>
             one.Saying == Saying.Contradicted ? estimates[i] : parameters.Plausible[i])];
         return cautious.SequenceEqual(estimates) ? [cautious] : [cautious, estimates];
@@ -124,17 +124,17 @@ public sealed class FitCommand(IReadOnlyList<string> files, InputFile profile, i
     /// Fits in rounds, starting from the profile's model. If the data reject one of its values, the next round starts
     /// from the closest model, as effects are additive only near the base model.
     /// </summary>
-    private static (Fit? Fit, int Code) Closest(IReadOnlyList<IObservation> witnesses, CandidateWorlds worlds,
+    private static (Fit? Fit, int Code) Closest(IReadOnlyList<IObservation> observations, CandidateModels models,
         YamlMapping profile, NodeParameters parameters, CancellationToken cancel)
     {
         List<Fit> fits = [];
         List<int[]> held = [[]];
         for (int round = 0; round < MostRounds && held.Count > round; round++)
         {
-            (IReadOnlyList<UncertainAssumption> doubts, int code) = worlds.Simulate(
-                profile, parameters, held[round], witnesses.Any(witness => witness.NeedsRuns), cancel);
+            (IReadOnlyList<UncertainAssumption> assumptions, int code) = models.Simulate(
+                profile, parameters, held[round], observations.Any(observation => observation.NeedsRuns), cancel);
             if (code != ExitCode.Ok) return (null, code);
-            fits.Add(new Fit(witnesses, doubts));
+            fits.Add(new Fit(observations, assumptions));
             int[] next = [.. fits[^1].Findings.Concat(fits[^1].Parameters).Select(finding => finding.ToHold)];
             if (next.Any(choice => choice > 0) && !held.Exists(before => before.SequenceEqual(next))) held.Add(next);
         }

@@ -72,7 +72,8 @@ internal static class FitText
                 section.Findings.Length == 0 ? "None." : "")
             {
                 Points = [.. section.Findings.Select(finding =>
-                    (finding.Doubt.Name, $"{Answer(finding)}. Why it is uncertain: {finding.Doubt.Because}."))],
+                    (finding.Assumption.Name,
+                        $"{Answer(finding)}. Why it is uncertain: {finding.Assumption.Because}."))],
             }),
             new SheetPart("Flags and gains", Parameters(result)),
             .. result.Fit is not { } fit ? (SheetPart[])[] :
@@ -116,7 +117,7 @@ internal static class FitText
         foreach ((string heading, Indication[] findings) in Sections(result.Fit))
         {
             output.Write(findings.Length == 0 ? $"{heading}: none\n" : $"{heading}:\n");
-            foreach (Indication finding in findings) output.Write($"  {finding.Doubt.Name}: {Answer(finding)}\n");
+            foreach (Indication finding in findings) output.Write($"  {finding.Assumption.Name}: {Answer(finding)}\n");
         }
 
         output.Write($"Flags and gains: {Parameters(result)}\n");
@@ -131,7 +132,7 @@ internal static class FitText
         fit is null or { IsStrange: true } ? []
         : Headings.Select(one => (one.Heading, fit.Findings.Where(finding => finding.Saying == one.Saying).ToArray()));
 
-    private static IEnumerable<string> Between(Indication finding) => finding.Doubt.Choices
+    private static IEnumerable<string> Between(Indication finding) => finding.Assumption.Choices
         .Where((_, i) => finding.Weights[i] > 0.05).Select(choice => choice.Name);
 
     private static string Text(CostRange cost)

@@ -48,11 +48,12 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
             FormattableString.Invariant($"- epoch: view time {known.ViewSeconds:F4} s ({known.ViewFrom})"),
             FormattableString.Invariant($"- nodes.consensus: {known.Leaders} ({known.LeadersFrom})"),
             $"- parameters: {FitText.Parameters(result)}",
-            .. Findings.Select(finding => $"- {finding.Doubt.Name}: " + finding.Saying switch
+            .. Findings.Select(finding => $"- {finding.Assumption.Name}: " + finding.Saying switch
             {
                 Saying.Open => "open; see 'assumed'",
                 Saying.Settled => FitText.Answer(finding),
-                _ => $"{FitText.Answer(finding)}; this profile uses {finding.Doubt.Choices[finding.InProfile].Name}",
+                _ => $"{FitText.Answer(finding)}; this profile uses "
+                    + finding.Assumption.Choices[finding.InProfile].Name,
             }),
         ];
         return string.Concat(comments.Select(Comment)) + BlockText.Of(profile);
@@ -69,7 +70,7 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
         List<YamlNode> fitted = [.. changed.Find("calibration") is { } own ? own.Each : []];
         foreach (Indication finding in Findings.Where(finding => finding.Saying == Saying.Contradicted))
         {
-            foreach (YamlEntry part in WorldOf(finding))
+            foreach (YamlEntry part in SectionsOf(finding))
             {
                 if (part.Key.Text is not "processing") changed = Lay(changed, part.Key.Text, part.Value);
                 else foreach (YamlEntry cost in ((YamlMapping)part.Value).Entries)
@@ -106,7 +107,7 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
     /// </summary>
     private YamlMapping? StillOpen(YamlMapping assumption)
     {
-        Indication? finding = Findings.FirstOrDefault(one => Is(assumption.Find("name"), one.Doubt.Name));
+        Indication? finding = Findings.FirstOrDefault(one => Is(assumption.Find("name"), one.Assumption.Name));
         if (finding is null) return assumption;
         YamlNode[] left = [.. ((YamlList)assumption.Find("instead")!).Items.Where((_, i) =>
             i + 1 != finding.InProfile && finding.Against[i + 1] <= 1)];
@@ -117,9 +118,10 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
     /// The profile sections that an assumption's chosen alternative overrides. Faults are left out, as a profile has
     /// none.
     /// </summary>
-    private IEnumerable<YamlEntry> WorldOf(Indication finding) => finding.InProfile == 0 ? []
+    private IEnumerable<YamlEntry> SectionsOf(Indication finding) => finding.InProfile == 0 ? []
         : ((YamlMapping)((YamlList)((YamlList)from.Find("assumed")!).Items.Cast<YamlMapping>()
-                .First(one => Is(one.Find("name"), finding.Doubt.Name)).Find("instead")!).Items[finding.InProfile - 1])
+                .First(one => Is(one.Find("name"), finding.Assumption.Name)).Find("instead")!)
+                .Items[finding.InProfile - 1])
             .Entries.Where(entry => WorldFormat.Fields.Any(field => Is(entry.Key, field.Key)));
 
     private YamlMapping Paced(YamlMapping epoch)

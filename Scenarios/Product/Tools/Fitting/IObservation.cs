@@ -20,5 +20,5 @@ internal interface IObservation
     /// </summary>
     /// <param name="choices">All candidate models.</param>
     /// <param name="held">The base model.</param>
-    Covariance ScatterOf(IReadOnlyList<Candidate> choices, Candidate held);
+    Covariance CovarianceOf(IReadOnlyList<Candidate> choices, Candidate held);
 }

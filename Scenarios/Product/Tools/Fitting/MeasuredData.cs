@@ -87,22 +87,22 @@ internal sealed class MeasuredData
 
     /// <summary>The measurements that candidate models can be compared with.</summary>
     /// <param name="viewSeconds">Mean time of a view.</param>
-    public IReadOnlyList<IObservation> Witnesses(double viewSeconds)
+    public IReadOnlyList<IObservation> Observations(double viewSeconds)
     {
-        List<IObservation> witnesses = [];
+        List<IObservation> observations = [];
         foreach ((IgnoredAs reason, string text) in Chain.Ignored) Use.Ignore(reason, text, text);
         if (Steady.Dropped > 0)
             Use.Ignore(IgnoredAs.Disturbed, "", FormattableString.Invariant(
                 $"{Steady.Dropped:N0} of {Chain.Intervals.Count:N0} block intervals: near lost views or stalls"));
-        if (Steady.Seconds.Count >= BlockIntervalStatistics.Fewest) witnesses.Add(new BlockTimes(Steady.Seconds));
+        if (Steady.Seconds.Count >= BlockIntervalStatistics.Fewest) observations.Add(new BlockTimes(Steady.Seconds));
         else if (Chain.Count > 0 && !Chain.IsCoarse && !Steady.IsDisturbed)
             Use.Ignore(IgnoredAs.TooFew, "", FormattableString.Invariant(
                 $"{Steady.Seconds.Count} block intervals: too few to test assumptions, ")
                 + FormattableString.Invariant($"which takes {BlockIntervalStatistics.Fewest} ")
                 + "(better 1,000)");
-        witnesses.AddRange(Dashboard.Figures(viewSeconds, Chain.Lost));
-        witnesses.AddRange(Paths.Select(path => new Pings(path.Times, path.Rounding)));
-        return witnesses;
+        observations.AddRange(Dashboard.Figures(viewSeconds, Chain.Lost));
+        observations.AddRange(Paths.Select(path => new Pings(path.Times, path.Rounding)));
+        return observations;
     }
 
     /// <summary>Lists metrics and pings as ignored, for a command that reads headers only.</summary>

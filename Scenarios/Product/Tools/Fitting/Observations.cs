@@ -24,7 +24,7 @@ internal sealed class BlockTimes(IReadOnlyList<double> times) : IObservation
 
     public double[] Of(Candidate choice) => BlockIntervalStatistics.Mean(OfEach(choice, length));
 
-    public Covariance ScatterOf(IReadOnlyList<Candidate> choices, Candidate held)
+    public Covariance CovarianceOf(IReadOnlyList<Candidate> choices, Candidate held)
     {
         int brief = Math.Min(length, Short);
         // Both the measured and the simulated means come from a finite number of windows.
@@ -36,7 +36,7 @@ internal sealed class BlockTimes(IReadOnlyList<double> times) : IObservation
     private static double[][] OfEach(Candidate choice, int length) =>
     [
         // A run with many failed views may have too few intervals for one window, so use the intervals that it has.
-        .. choice.Runs.Select(CandidateWorlds.TimesOf).SelectMany(run =>
+        .. choice.Runs.Select(CandidateModels.TimesOf).SelectMany(run =>
             run.Length < length ? [BlockIntervalStatistics.Of(run.Length > 0 ? run : [1.0])]
                 : BlockIntervalStatistics.OfEach(run, length)),
     ];
@@ -49,9 +49,9 @@ internal sealed class BlockTimes(IReadOnlyList<double> times) : IObservation
     {
         const double Most = 0.9;
         const int Parts = 4;
-        if (times <= CandidateWorlds.Length) return times;
-        return Enumerable.Range(1, Parts).Select(parts => CandidateWorlds.Length / parts)
-            .First(length => times / length * length >= Most * times || length == CandidateWorlds.Length / Parts);
+        if (times <= CandidateModels.Length) return times;
+        return Enumerable.Range(1, Parts).Select(parts => CandidateModels.Length / parts)
+            .First(length => times / length * length >= Most * times || length == CandidateModels.Length / Parts);
     }
 }
 
@@ -151,13 +151,13 @@ internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IObs
 
     public double[] Of(Candidate choice) => BlockIntervalStatistics.Mean(Drawn(choice));
 
-    public Covariance ScatterOf(IReadOnlyList<Candidate> choices, Candidate held) =>
+    public Covariance CovarianceOf(IReadOnlyList<Candidate> choices, Candidate held) =>
         new([Drawn(held)], 1, [.. Shares.Select(_ => 0.005 + rounding)]);
 
     /// <summary>Statistics of simulated ping samples of the measured size, up to <see cref="MostDrawn"/>.</summary>
     private double[][] Drawn(Candidate choice)
     {
-        NetworkSpec network = choice.World.Network;
+        NetworkSpec network = choice.Scenario.Network;
         Luck.Purpose luck = new Luck(1).For("pings of a fit");
         (double, double, double, double) jitter = (network.JitterPerMillion.Body[Quantiles.Bins / 2],
             network.JitterPerMillion.Body[Quantiles.Bins - 1], network.SpikeChancePerMillion,
@@ -196,7 +196,7 @@ internal sealed class DashboardFigure(MetricDefinition metric, double value, dou
 
     public double[] Of(Candidate choice) => [choice.Runs.Average(Sampled)];
 
-    public Covariance ScatterOf(IReadOnlyList<Candidate> choices, Candidate held) => new(
+    public Covariance CovarianceOf(IReadOnlyList<Candidate> choices, Candidate held) => new(
         [.. choices.Select(choice => choice.Runs.Select(run => (double[])[Sampled(run)]).ToArray())],
         1.0 / held.Runs.Count,
         [Math.Sqrt(error * error + Math.Pow(metric.Criterion.Margin.InUnit(value) ?? 0, 2))]);
@@ -209,7 +209,7 @@ internal sealed class DashboardFigure(MetricDefinition metric, double value, dou
     {
         if (metric.FlowGo is not MetricSamples.Target) return run[metric.Name] ?? value;
         ViewRow[] views = [.. run.Views.Rows.Where(view => double.IsFinite(view.TargetSeconds + view.PublishedSeconds))
-            .TakeLast(CandidateWorlds.Length)];
+            .TakeLast(CandidateModels.Length)];
         return views.Length < 2 ? value
             : views.Zip(views.Skip(1), (view, next) => view.TargetSeconds
                 * (next.PublishedSeconds - view.PublishedSeconds)).Sum()

@@ -44,10 +44,10 @@ public sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, Inp
             $"{data.Chain.Blocks.Count - blocks.Count:N0} headers outside the longest complete stretch"));
         List<string> notes = [.. data.Chain.NotesOfFiles, .. gap is null ? (string[])[] : [gap]];
         blocks = WithValidIds(blocks, notes);
-        Profile world = Profile.Read(profile.File);
+        Profile fitted = Profile.Read(profile.File);
         Attendance who = new(blocks);
         PastDays days = new(blocks, who, profile.Name,
-            EpochFormat.Section.Read(world.World.Find(WorldFormat.Epoch.Key)!));
+            EpochFormat.Section.Read(fitted.World.Find(WorldFormat.Epoch.Key)!));
         string nodes = $"{Path.GetFileNameWithoutExtension(options.File)}-nodes.csv";
         string list = Path.Combine(options.Out, nodes);
         bool isEdited = IsEdited(list, who.Leaders);

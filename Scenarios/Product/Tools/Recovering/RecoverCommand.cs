@@ -23,7 +23,7 @@ public sealed class RecoverCommand(
     RecoverOrder order, RunOptions options, TextWriter output, TextWriter error, int? columns)
 {
     /// <summary>What the last <see cref="Run"/> found; null if it did not finish.</summary>
-    internal BlockRateForecast? Outlook { get; private set; }
+    internal BlockRateForecast? Forecast { get; private set; }
 
     /// <summary>Simulates uncached runs and writes the runbook.</summary>
     /// <param name="command">The command line, for the scenario file's header comment.</param>
@@ -65,8 +65,8 @@ public sealed class RecoverCommand(
         int code = batch.Finish();
         if (batch.Plan.Any(run => !viewSeconds.ContainsKey((run.Set.Name, run.Scenario.World is not null))))
             return code;
-        Outlook = new BlockRateForecast(order, config, viewSeconds);
-        Sheet sheet = new RecoverSheet(order, Outlook).Make();
+        Forecast = new BlockRateForecast(order, config, viewSeconds);
+        Sheet sheet = new RecoverSheet(order, Forecast).Make();
         results.Attach(file, NodeScripts.Check, Encoding.UTF8.GetBytes(NodeScripts.TextOf(NodeScripts.Check)));
         results.Write(file, "recover.html", stream => SheetHtml.Write(stream, sheet));
         results.Write(file, "recover.md", stream =>

@@ -6,7 +6,7 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Recovering;
 
 /// <summary>The runbook for submitting an EFM recovery.</summary>
-internal sealed class RecoverSheet(RecoverOrder order, BlockRateForecast outlook)
+internal sealed class RecoverSheet(RecoverOrder order, BlockRateForecast forecast)
 {
     private const string Overwrite = "unsafeAllowOverwrite";
     private const string IfMissed = "What if you miss the deadline?", IfRejected = "What if the recovery is rejected?";
@@ -14,7 +14,7 @@ internal sealed class RecoverSheet(RecoverOrder order, BlockRateForecast outlook
     private readonly FallbackState at = order.At;
     private readonly RecoveryEpoch recovery = order.Recovery;
     private readonly RecoveryEpoch later = order.Later;
-    private readonly Deadlines deadlines = outlook.Deadlines;
+    private readonly Deadlines deadlines = forecast.Deadlines;
 
     private readonly IReadOnlyList<string> memberProblems =
         order.Snapshot is { } snapshot ? RecoveryRules.MemberProblems(snapshot) : [];
@@ -130,18 +130,18 @@ internal sealed class RecoverSheet(RecoverOrder order, BlockRateForecast outlook
 
     private IEnumerable<SheetStep> RateLimit()
     {
-        if (outlook.Held is not { } held) yield break;
-        string offline = outlook.WithOneAway is { } away && away.Shortest < outlook.Steps[0]
+        if (forecast.Held is not { } held) yield break;
+        string offline = forecast.WithOneAway is { } away && away.Shortest < forecast.Steps[0]
             ? $" While a consensus node is offline, use {GoDuration.FormatFlag(away.Shortest)}, or the network falls "
                 + "behind schedule."
             : "";
-        string updated = recovery.AheadOfSchedule(at) != 0 && outlook.RateLimit - held.Fastest >= 0.1
+        string updated = recovery.AheadOfSchedule(at) != 0 && forecast.RateLimit - held.Fastest >= 0.1
             ? FormattableString.Invariant($", and about {held.Fastest:0.0} with the timing config updated")
             : "";
         yield return new("Limit the block rate", Who.Consensus,
             $"Send the admin command set-config to every node, and again after any restart.{offline}",
-            Limiting(outlook.Steps[0]), FormattableString.Invariant(
-                $"The old and the new value. The rate is then at most {outlook.RateLimit:0.0} blocks/s{updated}."),
+            Limiting(forecast.Steps[0]), FormattableString.Invariant(
+                $"The old and the new value. The rate is then at most {forecast.RateLimit:0.0} blocks/s{updated}."),
             "Tell the coordinator that this node has no limit.");
     }
 
@@ -189,12 +189,12 @@ internal sealed class RecoverSheet(RecoverOrder order, BlockRateForecast outlook
                     + $"{Words.Time(Math.Abs(ahead))} too {(ahead > 0 ? "early" : "late")}.");
         }
 
-        if (outlook.Held is not { Lowered: [var first, ..] }) yield break;
-        string values = string.Join(", then ", outlook.Steps.Skip(1).Select(GoDuration.FormatFlag));
+        if (forecast.Held is not { Lowered: [var first, ..] }) yield break;
+        string values = string.Join(", then ", forecast.Steps.Skip(1).Select(GoDuration.FormatFlag));
         yield return new("Lift the limit", Who.Consensus,
             $"{(ahead == 0 ? "Send" : "After the timing config is updated, send")} {values}, each after "
                 + $"{Forecast.SettledMinutes} minutes at the target rate. The first is due "
-                + $"{(order.HasClock ? "around " : "")}{Short(first)}.", Limiting(outlook.Steps[1]),
+                + $"{(order.HasClock ? "around " : "")}{Short(first)}.", Limiting(forecast.Steps[1]),
             "The block rate stays at its target.", "Send no lower value until it is back there.");
     }
 
@@ -251,14 +251,14 @@ internal sealed class RecoverSheet(RecoverOrder order, BlockRateForecast outlook
     {
         string target = FormattableString.Invariant($"{1 / at.Lengths.ViewTime.TotalSeconds:0.0#} blocks/s");
         return new SheetPart("Does the block rate surge afterwards?",
-            (outlook.Unmoved.RunsAway, outlook.Moved.RunsAway) switch
+            (forecast.Unmoved.RunsAway, forecast.Moved.RunsAway) switch
             {
                 (null, null) => FormattableString.Invariant(
-                    $"No. It peaks at {outlook.Unmoved.Fastest:0.0} blocks/s; the target is {target}."),
-                ({ } away, null) => $"Yes, unless you update the timing config: {Told(outlook.Unmoved, away)} The "
+                    $"No. It peaks at {forecast.Unmoved.Fastest:0.0} blocks/s; the target is {target}."),
+                ({ } away, null) => $"Yes, unless you update the timing config: {Told(forecast.Unmoved, away)} The "
                     + $"target is {target}.",
-                (_, { } away) => $"Yes, because the network is behind schedule: {Told(outlook.Moved, away)} The target "
-                    + $"is {target}.",
+                (_, { } away) => $"Yes, because the network is behind schedule: {Told(forecast.Moved, away)} The "
+                    + $"target is {target}.",
             })
         {
             IsSimulated = true,
@@ -268,12 +268,12 @@ internal sealed class RecoverSheet(RecoverOrder order, BlockRateForecast outlook
                     "Minimum view duration", "Views/s while behind schedule", "with one consensus node offline",
                     "Time to catch up one hour",
                 ],
-                .. outlook.Tried.Select(IReadOnlyList<string> (tried) =>
+                .. forecast.Tried.Select(IReadOnlyList<string> (tried) =>
                 [
-                    $"{GoDuration.FormatFlag(tried.Shortest)}{(tried.Shortest == outlook.Usual ? " (profile)" : "")}",
+                    $"{GoDuration.FormatFlag(tried.Shortest)}{(tried.Shortest == forecast.Usual ? " (profile)" : "")}",
                     FormattableString.Invariant($"{1 / tried.Seconds:0.0}"),
                     tried.SecondsWithOneAway is { } slow ? FormattableString.Invariant($"{1 / slow:0.0}") : "no quorum",
-                    outlook.SecondsPerHourLate(tried.Seconds) is { } needed ? Words.Time(needed) : "never",
+                    forecast.SecondsPerHourLate(tried.Seconds) is { } needed ? Words.Time(needed) : "never",
                 ]),
             ],
         };

@@ -23,7 +23,7 @@ public sealed class Shrinker(Laboratory laboratory, Attempt first, Action<Attemp
     /// <summary>The minimum event budget for size reductions; smaller runs take negligible time.</summary>
     private const long Moment = 20_000;
 
-    private SameFailureTest likeness = new(first);
+    private SameFailureTest sameFailure = new(first);
     private readonly bool isBroken = first.Symptom is Symptom.Broke;
     private readonly long patience = MostTimesDearer * first.Ending.Events;
     private readonly HashSet<string> tried = new() { first.Text };
@@ -35,18 +35,18 @@ public sealed class Shrinker(Laboratory laboratory, Attempt first, Action<Attemp
     /// <exception cref="OperationCanceledException">Cancelled; the best so far stays.</exception>
     public void Shrink()
     {
-        if (!TryTake(Reductions.Calm(Best.Scenario), likeness.Has, patience))
+        if (!TryTake(Reductions.Calm(Best.Scenario), sameFailure.Has, patience))
         {
-            foreach (YamlMapping scripted in likeness.Cause?.Scripted(Best) ?? [])
+            foreach (YamlMapping scripted in sameFailure.Cause?.Scripted(Best) ?? [])
             {
-                if (TryTake(scripted, likeness.Has, patience)) break;
+                if (TryTake(scripted, sameFailure.Has, patience)) break;
             }
 
-            Reduce(Reductions.FewerCauses, likeness.Has, patience);
+            Reduce(Reductions.FewerCauses, sameFailure.Has, patience);
         }
 
-        likeness = new SameFailureTest(Best) { Cause = likeness.Cause };
-        Predicate<Attempt> isLike = isBroken ? likeness.Has : attempt => likeness.Has(attempt) && NeedsAll(attempt);
+        sameFailure = new SameFailureTest(Best) { Cause = sameFailure.Cause };
+        Predicate<Attempt> isLike = isBroken ? sameFailure.Has : trial => sameFailure.Has(trial) && NeedsAll(trial);
         Attempt before;
         do
         {
@@ -82,7 +82,7 @@ public sealed class Shrinker(Laboratory laboratory, Attempt first, Action<Attemp
 
     /// <summary>Whether removing any one cause makes the failure disappear.</summary>
     private bool NeedsAll(Attempt attempt) => !Reductions.FewerCauses(attempt.Scenario)
-        .Any(fewer => laboratory.Make(fewer, patience) is { } other && likeness.Has(other));
+        .Any(fewer => laboratory.Make(fewer, patience) is { } other && sameFailure.Has(other));
 
     /// <summary>
     /// Whether a run has more nodes or views than another. Removing a key can enlarge a run, as its default may be

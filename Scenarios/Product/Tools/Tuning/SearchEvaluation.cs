@@ -152,12 +152,12 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         if (variants.Length == 0) return null;
         ScenarioFile file = proposals.With(scenario, variants);
         PlannedRun[] runs = [.. Plan.Of(file, isWatched).Where(run =>
-            (run.Scenario.World is not { } world || variants.Contains(world))
+            (run.Scenario.World is not { } variant || variants.Contains(variant))
             && sets.Contains(run.Set.Name)
             && scenario.Seeds.Take(TuneBudget.WorldSeeds).Contains(run.Spec.Seed))];
         FinishedRun[] broken = TrialRuns.Violated(source.Simulate(file, runs, cancel));
-        Scenario[] worlds = [.. runs.Select(run => run.Scenario).Distinct()];
-        OnRecord on = OnRecord.Of(worlds[0], worlds[1..], runs, source.Find, broken, asked: null);
+        Scenario[] scenarios = [.. runs.Select(run => run.Scenario).Distinct()];
+        OnRecord on = OnRecord.Of(scenarios[0], scenarios[1..], runs, source.Find, broken, asked: null);
         return on.Completed.Count == 0 ? null : on;
     }
 

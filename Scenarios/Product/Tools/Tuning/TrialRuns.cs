@@ -85,7 +85,8 @@ public sealed partial class TrialRuns
             .DistinctBy(run => run.Id)]);
         return [.. asked.Select(one => read(
             [.. plan[(NameOf(Array.IndexOf(sets, one.Set)), seedOf(one.Seed))]],
-            (set, world) => made[plan[(set, seedOf(one.Seed))].First(run => run.Scenario == world).Id]?.Measurement))];
+            (set, variant) =>
+                made[plan[(set, seedOf(one.Seed))].First(run => run.Scenario == variant).Id]?.Measurement))];
 
         string NameOf(int set) => file.Scenarios[0].Sets[own + set].Name;
     }
@@ -125,11 +126,11 @@ public sealed partial class TrialRuns
     }
 
     /// <summary>The trial of one set and seed: each objective's mean over the base case and all conditions.</summary>
-    private Trial TrialOf(PlannedRun[] worlds, Func<string, Scenario, Measurement?> made)
+    private Trial TrialOf(PlannedRun[] byCondition, Func<string, Scenario, Measurement?> made)
     {
         bool isOut = false;
         List<double> all = [];
-        foreach (PlannedRun run in worlds)
+        foreach (PlannedRun run in byCondition)
         {
             Measurement? measured = made(run.Set.Name, run.Scenario);
             Measurement? home = made(run.Scenario.Sets[0].Name, run.Scenario);
@@ -139,7 +140,7 @@ public sealed partial class TrialRuns
             all.AddRange(aims.Select(aim => isBroken ? Broken : Objective(aim, measured!, home, run)));
         }
 
-        return new Trial(isOut, [.. aims.Select((_, aim) => all.Chunk(aims.Length).Average(world => world[aim]))])
+        return new Trial(isOut, [.. aims.Select((_, aim) => all.Chunk(aims.Length).Average(values => values[aim]))])
         {
             ByCondition = all,
             IsMeasured = !all.Contains(Broken),

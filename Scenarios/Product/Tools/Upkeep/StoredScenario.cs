@@ -71,7 +71,7 @@ internal sealed class StoredScenario
     /// </summary>
     public OnRecord Runs => field ??= OnRecord.Of(variants[0],
         variants.Where(one => variants[0].Conditions.Concat(variants[0].Challenge)
-            .Concat(variants[0].Challenge.SelectMany(one.Chances.WorldsUnder))
+            .Concat(variants[0].Challenge.SelectMany(one.Chances.VariantsUnder))
             .Contains(one.World)),
         plan, run => records.GetValueOrDefault(run.Key), violations, asked: null);
 

@@ -128,7 +128,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
         if (finished.ContainsKey(run.Key)) return true;
         (RunRecord? record, Failure? failure) = (records.Find(run), records.FailureOf(run));
         if (record is null && failure is null) return false;
-        if (!OnRecord.ShowsViews(run.Scenario)) record = record?.Compact(keepsCourse: true);
+        if (!OnRecord.ShowsViews(run.Scenario)) record = record?.Compact(keepsTimeline: true);
         if (finished.TryAdd(run.Key, (record, failure))
             && (record?.Measurement is not { } measured || IsBroken(run, measured)))
             brokenSeeds.Add(run.Spec.Seed);

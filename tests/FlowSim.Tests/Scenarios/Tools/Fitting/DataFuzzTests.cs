@@ -43,7 +43,7 @@ public sealed class DataFuzzTests
                 MeasuredData data = FitRun.Read(text.ToString());
                 double[] values =
                 [
-                    .. data.Witnesses(0.8).SelectMany(witness => witness.Measured), data.Chain.Lost ?? 0,
+                    .. data.Observations(0.8).SelectMany(witness => witness.Measured), data.Chain.Lost ?? 0,
                     data.Chain.Speed?.PerView ?? 1, data.Dashboard.Speed?.PerView ?? 1,
                 ];
                 if (!Array.TrueForAll(values, double.IsFinite)) throw new NotFiniteNumberException();

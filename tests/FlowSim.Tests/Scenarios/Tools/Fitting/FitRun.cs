@@ -18,7 +18,7 @@ internal static class FitRun
     /// <summary>Why parts of the data were ignored, once all of it is evaluated.</summary>
     public static IgnoredAs[] Ignored(MeasuredData data)
     {
-        data.Witnesses(0.8);
+        data.Observations(0.8);
         return [.. data.Use.Ignored.Select(one => one.Reason)];
     }
 

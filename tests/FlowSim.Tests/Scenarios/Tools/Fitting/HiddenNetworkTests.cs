@@ -77,7 +77,7 @@ public sealed class HiddenNetworkTests
                 isWhole ? profile : FitRun.WithOnly(profile, Validation, America), seeds: isWhole ? 4 : 2);
             IReadOnlyList<Indication> findings = result.Fit?.Findings ?? [];
             bool IsTrue(Indication finding, Candidate choice) =>
-                network.Truth.StartsWith(finding.Doubt.Name + "=", StringComparison.Ordinal)
+                network.Truth.StartsWith(finding.Assumption.Name + "=", StringComparison.Ordinal)
                     ? network.Truth.EndsWith("=" + choice.Name, StringComparison.Ordinal)
                     : choice.Name is Candidate.Assumed;
             // These networks have no clock skew.
@@ -91,7 +91,7 @@ public sealed class HiddenNetworkTests
             TestContext.Progress.WriteLine(Invariant($"{number}: wrong {isWrong}, ruled out {ruledOut}, verdicts ")
                 + Invariant($"{verdicts}, misfit {result.Fit?.Misfit:0.00}, reproduced {result.Check?.IsReproduced}; ")
                 + string.Join("; ", findings.Where(one => one.Out.Count > 0).Select(one =>
-                    $"{one.Doubt.Name}: {FitText.Answer(one)}")));
+                    $"{one.Assumption.Name}: {FitText.Answer(one)}")));
         }
 
         TestContext.Progress.WriteLine(Invariant($"Certain of something false: {wrong}. Ruled out something false: ")

@@ -110,7 +110,7 @@ public sealed class MetricTests
     {
         MeasuredData data = FitRun.Read(Matrix(Series(View, "a", time => Live(Math.Min(time, 345))),
             Series(Target, "a", time => time >= 345 || time % 60 == 45 ? 0.1 : 0.9)));
-        Assert.That(data.Witnesses(0.5).Single().Measured[0], Is.EqualTo(0.7).Within(1e-9));
+        Assert.That(data.Observations(0.5).Single().Measured[0], Is.EqualTo(0.7).Within(1e-9));
     }
 
     [TestCase(1_000, 1)]
@@ -121,7 +121,7 @@ public sealed class MetricTests
         MeasuredData data = FitRun.Read(Matrix(Series(Delay, "a", time => time % 45 / 100.0),
             Series("consensus_hotstuff_timeouts_total", "a",
                 time => (time < 300 ? 900 : 0) + time / secondsPerTimeout)));
-        Assert.That(data.Witnesses(0.5), Has.Count.EqualTo(compared));
+        Assert.That(data.Observations(0.5), Has.Count.EqualTo(compared));
     }
 
     [Test]

@@ -73,7 +73,7 @@ public sealed class PingTests
     public void Steady_pings_contradict_the_assumed_jitter_unless_they_are_rounded()
     {
         Indication steady = Jitter(Steady(88, 200));
-        Assert.That((steady.Saying, steady.Doubt.Choices[steady.InProfile].Name),
+        Assert.That((steady.Saying, steady.Assumption.Choices[steady.InProfile].Name),
             Is.EqualTo((Saying.Contradicted, "hardly-any")));
         // Whole milliseconds hide the 4 % by which a path of 22 ms varies.
         Assert.That(Jitter([.. Enumerable.Range(0, 200).Select(i => i % 50 == 0 ? 33.0 : 22)]).Saying,
@@ -85,7 +85,7 @@ public sealed class PingTests
             FitResult result = FitRun.Of(files, [files.PathOf("ping.txt")],
                 InputFile.BuiltIn("Profiles", "mainnet-2024.yaml"));
             Assert.That(result.Fit!.Held.Runs, Is.Empty, "pings need no simulation");
-            return result.Fit.Findings.Single(finding => finding.Doubt.Name is "jitter");
+            return result.Fit.Findings.Single(finding => finding.Assumption.Name is "jitter");
         }
     }
 

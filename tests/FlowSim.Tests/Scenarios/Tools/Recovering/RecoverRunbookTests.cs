@@ -16,7 +16,7 @@ public sealed class RecoverRunbookTests
             IsFresh: false, IsWatched: false);
         RecoverCommand command = new(order, options, output, error, null);
         Assert.That(command.Run("flowsim recover", default), Is.EqualTo(ExitCode.Ok), error.ToString());
-        return (command.Outlook!.Deadlines, File.ReadAllText(files.PathOf("results/recover/recover.md")));
+        return (command.Forecast!.Deadlines, File.ReadAllText(files.PathOf("results/recover/recover.md")));
     }
 
     [TestCase(null, false)]

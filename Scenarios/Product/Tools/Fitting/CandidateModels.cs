@@ -19,7 +19,7 @@ namespace FlowSim.Scenarios.Fitting;
 /// <param name="options">Run options; their file is the generated scenario.</param>
 /// <param name="output">Receives progress.</param>
 /// <param name="columns">Terminal width; null if output is redirected.</param>
-internal sealed class CandidateWorlds(
+internal sealed class CandidateModels(
     KnownNetwork measured, int seeds, RunOptions options, TextWriter output, TextWriter error, int? columns)
 {
     /// <summary>Block intervals per simulated run.</summary>
@@ -53,11 +53,11 @@ internal sealed class CandidateWorlds(
     /// whether runs are missing.
     /// </returns>
     /// <exception cref="ScenarioException">The profile has no assumptions to test.</exception>
-    public (IReadOnlyList<UncertainAssumption> Doubts, int Code) Simulate(YamlMapping profile,
+    public (IReadOnlyList<UncertainAssumption> Assumptions, int Code) Simulate(YamlMapping profile,
         NodeParameters parameters, IReadOnlyList<int> held, bool needsRuns, CancellationToken cancel)
     {
-        YamlMapping world = WithoutBeside(profile);
-        if (world.Find("assumed") is not YamlList { Items.Count: > 0 and var count })
+        YamlMapping sections = WithoutBeside(profile);
+        if (sections.Find("assumed") is not YamlList { Items.Count: > 0 and var count })
             throw new ScenarioException("--profile: this profile has no assumption that these data could test; list "
                 + "alternatives for its network or processing times under 'assumed'");
         IReadOnlyList<UnknownParameter> unknown = parameters.Unknown;
@@ -69,14 +69,14 @@ internal sealed class CandidateWorlds(
         (string, YamlMapping)[] variants = !needsRuns ? [] : [.. unknown.SelectMany((one, i) => Enumerable
             .Range(0, one.Levels.Count).Where(level => level != HeldOf(i))
             .Select(level => (SetOf(i, level), Values(i, level))))];
-        ScenarioFile file = Written(options.File, world, (Assumed, [(Set, Values(-1, 0))]), (Varied, variants));
+        ScenarioFile file = Written(options.File, sections, (Assumed, [(Set, Values(-1, 0))]), (Varied, variants));
         IReadOnlyList<Assumption> assumed = file.Scenarios[0].Assumed;
-        string WorldOf(int assumption, int choice) => OtherWorlds.NameOf(assumed.Index()
+        string VariantOf(int assumption, int choice) => OtherWorlds.NameOf(assumed.Index()
             .Select(one => (one.Item, Candidate: one.Index == assumption ? choice : held.ElementAtOrDefault(one.Index)))
             .Where(one => one.Candidate > 0)
             .Select(one => (one.Item.Name.Text, one.Item.Instead[one.Candidate - 1].Name.Text)));
         string NameOf(string scenario, int assumption, int choice) =>
-            OtherWorlds.NameIn(scenario, WorldOf(assumption, choice) is { Length: > 0 } name ? name : null);
+            OtherWorlds.NameIn(scenario, VariantOf(assumption, choice) is { Length: > 0 } name ? name : null);
         string[][] names = [.. assumed.Select((one, i) =>
             Enumerable.Range(0, one.Instead.Count + 1).Select(choice => NameOf(Assumed, i, choice)).ToArray())];
         string center = NameOf(Assumed, -1, 0), varied = NameOf(Varied, -1, 0);
@@ -90,7 +90,7 @@ internal sealed class CandidateWorlds(
                 {
                     Name = choice == 0 ? Candidate.Assumed : one.Instead[choice - 1].Name.Text,
                 })],
-                held.ElementAtOrDefault(i), CostOf(one, world))),
+                held.ElementAtOrDefault(i), CostOf(one, sections))),
             .. unknown.Where(_ => needsRuns).Select((one, i) => new UncertainAssumption(one.Key, "it was not given",
                 [.. one.Levels.Select((_, level) => made[(level == HeldOf(i) ? center : varied, SetOf(i, level))])],
                 HeldOf(i), null) { Parameter = one }),
@@ -172,13 +172,13 @@ internal sealed class CandidateWorlds(
     /// The processing time that an assumption varies, with its median in each candidate model. Null unless all
     /// alternatives vary that one time and nothing else.
     /// </summary>
-    private static DoubtedCost? CostOf(Assumption assumption, YamlMapping world)
+    private static DoubtedCost? CostOf(Assumption assumption, YamlMapping sections)
     {
         YamlEntry?[] costs = [.. assumption.Instead.Select(other => other.World.Entries is
             [{ Key.Text: "processing", Value: YamlMapping { Entries: [var only] } }] ? only : null)];
         if (costs[0] is not { Key.Text: var key } || costs.Any(cost => !YamlEdit.Is(cost?.Key, key))) return null;
-        YamlNode? now = (world.Find("processing") as YamlMapping)?.Find(key)
-            ?? world.Find("calibration")?.Each.OfType<YamlMapping>()
+        YamlNode? now = (sections.Find("processing") as YamlMapping)?.Find(key)
+            ?? sections.Find("calibration")?.Each.OfType<YamlMapping>()
                 .FirstOrDefault(one => YamlEdit.Is(one.Find("constant"), key))?.Find("cost");
         return now is null ? null
             : new DoubtedCost(key, [.. costs.Select(cost => cost!.Value).Prepend(now).Select(MedianOf)]);
@@ -222,9 +222,9 @@ internal sealed record UncertainAssumption(
 }
 
 /// <summary>A candidate model.</summary>
-/// <param name="World">Its scenario.</param>
+/// <param name="Scenario">Its scenario.</param>
 /// <param name="Runs">The measurements of its simulated runs.</param>
-internal sealed record Candidate(string Name, Scenario World, IReadOnlyList<Measurement> Runs)
+internal sealed record Candidate(string Name, Scenario Scenario, IReadOnlyList<Measurement> Runs)
 {
     /// <summary>The name of the candidate that keeps the profile's own assumption.</summary>
     public const string Assumed = "as assumed";

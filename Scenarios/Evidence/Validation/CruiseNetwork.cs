@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Evidence.Validation;
 /// The view duration limits come from flow-go's regression test (block_time_controller_test.go); the plots state none.
 /// The plots start in steady state, while a run publishes its first blocks immediately, so 500 views are skipped.
 /// </remarks>
-internal static class CruiseWorld
+internal static class CruiseNetwork
 {
     /// <summary>The simulated view that corresponds to view 0 of the plots.</summary>
     public const ulong Origin = 500;
@@ -28,13 +28,13 @@ internal static class CruiseWorld
     /// <summary>The fault-free run; the caller adds disturbances.</summary>
     public static RunSpec Of(int nodes, ulong seed, ulong views, double ki)
     {
-        RunSpec world = IdealWorld.Of(nodes, seed, Origin + views,
+        RunSpec spec = IdealNetwork.Of(nodes, seed, Origin + views,
             new EpochTiming(default, new View(482_999), 604_800, 604_800));
-        return world with
+        return spec with
         {
             Parameters = new Parameters(
-                world.Parameters.Pacemaker with { MinTimeout = SimDuration.FromMilliseconds(2_500) },
-                world.Parameters.CruiseControl with
+                spec.Parameters.Pacemaker with { MinTimeout = SimDuration.FromMilliseconds(2_500) },
+                spec.Parameters.CruiseControl with
                 {
                     Ki = ki,
                     MinViewDuration = SimDuration.FromMilliseconds(470),
@@ -140,8 +140,8 @@ internal sealed class CruiseDisturbance : IPublishedFigures
     private const string Source28 = "cruise-control figure 028";
     private const string WhyPeak = "the peak is the sum of the two stretches, which were read from the same plot";
     private const int Seeds = 20;
-    private const ulong From = CruiseWorld.Origin + 27;
-    private const ulong To = CruiseWorld.Origin + 60;
+    private const ulong From = CruiseNetwork.Origin + 27;
+    private const ulong To = CruiseNetwork.Origin + 60;
 
     private static readonly (ulong View, long Milliseconds)[] Disturbed =
         [(27, 1_510), (28, 2_480), (69, 1_330), (80, 1_365)];
@@ -153,17 +153,17 @@ internal sealed class CruiseDisturbance : IPublishedFigures
     public HeldAgainst HeldAgainst => HeldAgainst.Authors;
 
     public string Setup =>
-        $"Seven replicas without network latency. {CruiseWorld.Text} Leaders stretch view 27 to 1.51 s, 28 to "
+        $"Seven replicas without network latency. {CruiseNetwork.Text} Leaders stretch view 27 to 1.51 s, 28 to "
         + "2.48 s, 69 to 1.33 s and 80 to 1.365 s. With noise: message delays are uniform from 0 to 200 ms; 20 seeds; "
         + "one node's error. Invariant checks are off, as the leaders deliberately ignore the controller.";
 
     public Func<FamilyResult> Prepare(Workbench bench)
     {
-        RunSpec[] specs = [.. Enumerable.Range(1, Seeds).Select(seed => CruiseWorld.Of(7, (ulong)seed, 400, 0.06) with
+        RunSpec[] specs = [.. Enumerable.Range(1, Seeds).Select(seed => CruiseNetwork.Of(7, (ulong)seed, 400, 0.06) with
         {
-            Network = IdealWorld.Latency(p => p * 200 * SimDuration.NanosecondsPerMillisecond),
+            Network = IdealNetwork.Latency(p => p * 200 * SimDuration.NanosecondsPerMillisecond),
         })];
-        Func<Swing[]> noisy = bench.Each(specs, spec => Swing.Of(CruiseWorld.Run(spec, Disturbed, 0)));
+        Func<Swing[]> noisy = bench.Each(specs, spec => Swing.Of(CruiseNetwork.Run(spec, Disturbed, 0)));
         return () => new FamilyResult([.. Silent(0.06), .. Noisy(noisy()), .. Silent(0.6)], []);
     }
 
@@ -175,7 +175,7 @@ internal sealed class CruiseDisturbance : IPublishedFigures
             ? ""
             : "the published plot used KI 0.06; flow-go's default of 0.6 overshoots more, so flow-go's plots do not "
                 + "show its default controller";
-        ErrorCurve curve = CruiseWorld.Run(CruiseWorld.Of(7, 1, 200, ki), Disturbed, 0);
+        ErrorCurve curve = CruiseNetwork.Run(CruiseNetwork.Of(7, 1, 200, ki), Disturbed, 0);
         yield return Finding.Exact(
             new Target($"030-peak-KI{set}", $"largest error, KI {set}, s", Source30, 1.49, 0.05), curve.Max(From, To))
             .NotIndependent(WhyPeak);
@@ -199,6 +199,6 @@ internal sealed class CruiseDisturbance : IPublishedFigures
     internal sealed record Swing(double Peak, double Undershoot, double Unsteady)
     {
         public static Swing Of(ErrorCurve curve) => new(curve.Max(From, To), curve.Min(From, To),
-            curve.Share(CruiseWorld.Origin + 100, CruiseWorld.Origin + 390, error => error is > 0.2 or < -0.2));
+            curve.Share(CruiseNetwork.Origin + 100, CruiseNetwork.Origin + 390, error => error is > 0.2 or < -0.2));
     }
 }
