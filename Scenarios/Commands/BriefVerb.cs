@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Commands;
 /// <summary>The <c>brief</c> command.</summary>
 internal static class BriefVerb
 {
-    public static Command Of(TextWriter output, TextWriter error, int? columns, ProgressOutput? progress)
+    public static Command Create(TextWriter output, TextWriter error, int? columns, ProgressOutput? progress)
     {
         Argument<string> nodes = new("NODES")
         {

@@ -11,7 +11,7 @@ internal static class CheckVerb
     /// <summary>The largest <c>--budget</c>, close to a timer's maximum delay.</summary>
     private static readonly TimeSpan Longest = TimeSpan.FromHours(1_000);
 
-    public static Command Of(TextWriter output, TextWriter error, int? columns)
+    public static Command Create(TextWriter output, TextWriter error, int? columns)
     {
         Argument<string> file = new("FILE")
         {

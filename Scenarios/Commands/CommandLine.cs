@@ -36,32 +36,32 @@ public sealed class CommandLine
         this.error = error = ProseWriter.For(error, progress is { IsTerminal: false } ? null : columns);
         this.columns = columns;
         root.Subcommands.Add(NewVerb.Of(output));
-        root.Subcommands.Add(BriefVerb.Of(output, error, columns, progress));
-        root.Subcommands.Add(RecoverVerb.Of(output, error, columns, progress));
-        root.Subcommands.Add(RunVerb());
+        root.Subcommands.Add(BriefVerb.Create(output, error, columns, progress));
+        root.Subcommands.Add(RecoverVerb.Create(output, error, columns, progress));
+        root.Subcommands.Add(CreateRunVerb());
         root.Subcommands.Add(CompareVerb.Of(output, error, columns));
-        root.Subcommands.Add(ShardsVerb.Of(data, error));
-        root.Subcommands.Add(CheckVerb.Of(output, error, columns));
+        root.Subcommands.Add(ShardsVerb.Create(data, error));
+        root.Subcommands.Add(CheckVerb.Create(output, error, columns));
         root.Subcommands.Add(WatchVerb.Of(output, error));
         root.Subcommands.Add(FittingVerbs.Fit(output, error, columns));
         root.Subcommands.Add(FittingVerbs.Relive(output, error, columns));
         root.Subcommands.Add(MeasuringVerbs.Robustness(output, error, columns));
         root.Subcommands.Add(MeasuringVerbs.Sensitivity(output, error, columns));
         root.Subcommands.Add(MeasuringVerbs.Audit(output, error, columns));
-        root.Subcommands.Add(ReplayVerb());
-        root.Subcommands.Add(ExplainVerb.Of(output, error));
+        root.Subcommands.Add(CreateReplayVerb());
+        root.Subcommands.Add(ExplainVerb.Create(output, error));
         root.Subcommands.Add(DiffVerb.Of(output, error));
         root.Subcommands.Add(ShrinkVerb.Of(output, error, columns));
-        root.Subcommands.Add(PlanVerb());
-        root.Subcommands.Add(ExportVerb.Of(output, error));
+        root.Subcommands.Add(CreatePlanVerb());
+        root.Subcommands.Add(ExportVerb.Create(output, error));
         root.Subcommands.Add(UpkeepVerbs.Records(output, error));
         root.Subcommands.Add(UpkeepVerbs.Pack(output, error));
         root.Subcommands.Add(UpkeepVerbs.Unpack(output));
-        root.Subcommands.Add(ConformVerb());
+        root.Subcommands.Add(CreateConformVerb());
         root.Subcommands.Add(MeasuringVerbs.Bench(output, error, columns));
         root.Subcommands.Add(MeasuringVerbs.Validate(output, error, columns));
-        root.Subcommands.Add(SchemaVerb.Of(output));
-        root.Subcommands.Add(CompletionVerb.Of(root, data));
+        root.Subcommands.Add(SchemaVerb.Create(output));
+        root.Subcommands.Add(CompletionVerb.Create(root, data));
         root.Subcommands.Add(WorkerVerb.Of(data));
         root.Subcommands.Add(DiffVerb.Answering(data, error));
         root.Subcommands.Add(ReferencePages.Verb(root));
@@ -96,22 +96,22 @@ public sealed class CommandLine
             return FailedWrites.During(() =>
                 new CommandLine(output, error, columns, progress) { OnResult = onResult }.Run(args));
         }
-        catch (ScenarioException mistake)
+        catch (ScenarioException exception)
         {
-            return Tell(error, mistake.Report(), ExitCode.BadInput);
+            return PrintError(error, exception.Report(), ExitCode.BadInput);
         }
-        catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            return Tell(error, $"flowsim: reading or writing failed: {InputFile.OneLine(failed.Message)}",
+            return PrintError(error, $"flowsim: reading or writing failed: {InputFile.OneLine(exception.Message)}",
                 ExitCode.InputOutputFailure);
         }
-        catch (Exception mistake)
+        catch (Exception exception)
         {
-            Failure failure = mistake is WorkFailedException work ? work.Failure : Failure.Of(mistake);
-            if (failure.IsLost) return Tell(error, failure.Line, ExitCode.InputOutputFailure);
-            if (failure.IsOfRule) return Tell(error, $"{failure.Line}\n{failure.Trace}".TrimEnd(), ExitCode.BadInput);
+            Failure failure = exception is WorkFailedException work ? work.Failure : Failure.Of(exception);
+            if (failure.IsLost) return PrintError(error, failure.Line, ExitCode.InputOutputFailure);
+            if (failure.IsOfRule) return PrintError(error, $"{failure.Line}\n{failure.Trace}".TrimEnd(), ExitCode.BadInput);
             string line = $"{failure.Line}; set {Failure.TraceVariable}=1 for a stack trace";
-            return Tell(error, $"{line}\n{failure.Trace}".TrimEnd(), ExitCode.Inconsistent);
+            return PrintError(error, $"{line}\n{failure.Trace}".TrimEnd(), ExitCode.Inconsistent);
         }
     }
 
@@ -119,7 +119,7 @@ public sealed class CommandLine
     internal static string AsTyped(ParseResult parsed) =>
         $"flowsim {string.Join(' ', parsed.Tokens.Select(word => Quote.Argument(word.Value)))}";
 
-    private static int Tell(TextWriter error, string line, int code)
+    private static int PrintError(TextWriter error, string line, int code)
     {
         try
         {
@@ -135,7 +135,7 @@ public sealed class CommandLine
 
     private int Run(IReadOnlyList<string> args)
     {
-        if (args.Count == 0) return Tell(error, new Help(error, columns).TextOf(root).TrimEnd(), ExitCode.BadInput);
+        if (args.Count == 0) return PrintError(error, new Help(error, columns).TextOf(root).TrimEnd(), ExitCode.BadInput);
         if (args is ["--version"])
         {
             output.Write($"{Build.Name}\n");
@@ -144,7 +144,7 @@ public sealed class CommandLine
 
         // Disable response files (@file), because a file name may begin with @.
         ParseResult parsed = root.Parse(args, new ParserConfiguration { ResponseFileTokenReplacer = null });
-        if (parsed.Errors.Count > 0) return Refuse($"flowsim: {Usage(parsed)}");
+        if (parsed.Errors.Count > 0) return Refuse($"flowsim: {DescribeUsageError(parsed)}");
         int code = parsed.Invoke(new InvocationConfiguration
         {
             Output = output,
@@ -158,16 +158,16 @@ public sealed class CommandLine
         return code;
     }
 
-    private int Refuse(string line) => Tell(error, ScenarioException.OneLine(line), ExitCode.BadInput);
+    private int Refuse(string line) => PrintError(error, ScenarioException.OneLine(line), ExitCode.BadInput);
 
-    private string Usage(ParseResult parsed)
+    private string DescribeUsageError(ParseResult parsed)
     {
         if (parsed.UnmatchedTokens is not [string word, ..])
             return InputFile.OneLine(parsed.Errors[0].Message);
         Command verb = parsed.CommandResult.Command;
         if (verb == root)
         {
-            IEnumerable<string> commands = root.Subcommands.Where(one => !one.Hidden).Select(one => one.Name);
+            IEnumerable<string> commands = root.Subcommands.Where(command => !command.Hidden).Select(command => command.Name);
             return $"unknown command '{word}'; {Nearest.Allowed(word, [.. commands, "--version", "--help"])}";
         }
 
@@ -178,11 +178,11 @@ public sealed class CommandLine
         return $"{verb.Name} does not accept '{word}'; {Nearest.Allowed(word, words)}";
     }
 
-    private Command RunVerb()
+    private Command CreateRunVerb()
     {
         Argument<string> file = new("FILE") { Description = "A scenario file." };
-        SelectionOptions which = new();
-        MakingOptions making = new();
+        SelectionOptions filters = new();
+        MakingOptions simulation = new();
         JsonOutput json = new();
         Option<string?> shard = new("--shard")
         {
@@ -195,12 +195,12 @@ public sealed class CommandLine
             until the result is conclusive, use 'compare'.
             """)
         {
-            file, which.Scenario, which.Tag, which.Set, which.Seed, which.Seeds, making.Results, making.Workers,
-            making.Fresh, making.Unwatched, making.Engine, making.Figures, making.Details, shard, json.Option,
+            file, filters.Scenario, filters.Tag, filters.Set, filters.Seed, filters.Seeds, simulation.Results, simulation.Workers,
+            simulation.Fresh, simulation.Unwatched, simulation.Engine, simulation.Figures, simulation.Details, shard, json.Option,
         };
         verb.SetAction(parsed =>
         {
-            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file), which.Of(parsed)) with
+            RunOptions options = simulation.Of(parsed, parsed.GetRequiredValue(file), filters.Of(parsed)) with
             {
                 OnResult = OnResult,
                 Shard = parsed.GetValue(shard) is { } part ? Shard.Read(part) : null,
@@ -209,20 +209,20 @@ public sealed class CommandLine
                     || (parsed.GetValue(json.Option) && progress is { IsTerminal: false }) ? null : progress,
             };
             using Interruption interruption = new();
-            return json.Run(parsed, options, output, (asked, text) => new RunCommand(asked, text, error, columns)
+            return json.Run(parsed, options, output, (effective, writer) => new RunCommand(effective, writer, error, columns)
             {
-                Search = new TuneCommand(asked, text, error, columns).Run,
+                Search = new TuneCommand(effective, writer, error, columns).Run,
                 CheckSearch = scenario => new TuneBudget(scenario).Refuse(),
-                HasDetails = !asked.IsShort,
+                HasDetails = !effective.IsShort,
             }.Run(interruption.Token));
         });
         return verb;
     }
 
-    private Command ReplayVerb()
+    private Command CreateReplayVerb()
     {
         Argument<string> file = new("FILE") { Description = "A scenario file." };
-        SelectionOptions which = new();
+        SelectionOptions filters = new();
         Option<string> results = MakingOptions.ResultsOption();
         Option<string?> views = new("--views")
         {
@@ -239,28 +239,28 @@ public sealed class CommandLine
             Simulates the run again from its seed. To re-simulate the history of a real network, use 'relive'.
             """)
         {
-            file, which.Scenario, which.Tag, which.Set, which.Seed, results, views, node, headers,
+            file, filters.Scenario, filters.Tag, filters.Set, filters.Seed, results, views, node, headers,
         };
         verb.SetAction(parsed =>
         {
-            string? wanted = parsed.GetValue(headers);
-            if (wanted is not null) HeaderLog.RefuseEnding(wanted);
-            OneRun one = OneRun.Of(parsed.GetRequiredValue(file), which.Of(parsed), parsed.GetRequiredValue(results));
+            string? headersPath = parsed.GetValue(headers);
+            if (headersPath is not null) HeaderLog.RefuseEnding(headersPath);
+            OneRun run = OneRun.Of(parsed.GetRequiredValue(file), filters.Of(parsed), parsed.GetRequiredValue(results));
             return Interruption.Guard(error, cancel =>
             {
-                ReplayCommand command = new(one, wanted is null ? ProseWriter.Verbatim(output) : output, error);
-                return wanted is null
+                ReplayCommand command = new(run, headersPath is null ? ProseWriter.Verbatim(output) : output, error);
+                return headersPath is null
                     ? command.Run(parsed.GetValue(views), parsed.GetValue(node), cancel)
-                    : command.WriteHeaders(wanted, cancel);
+                    : command.WriteHeaders(headersPath, cancel);
             });
         });
         return verb;
     }
 
-    private Command PlanVerb()
+    private Command CreatePlanVerb()
     {
         Argument<string> file = new("FILE") { Description = "A scenario file." };
-        SelectionOptions which = new();
+        SelectionOptions filters = new();
         Option<bool> expand = new("--expand")
         {
             Description = "Print the file with each 'upgrade-study' expanded into ordinary scenario keys.",
@@ -270,18 +270,18 @@ public sealed class CommandLine
             Also prints the assumptions, any warnings, and estimates of the time and of divergence in an HCU.
             """)
         {
-            file, which.Scenario, which.Tag, which.Set, which.Seed, which.Seeds, expand,
+            file, filters.Scenario, filters.Tag, filters.Set, filters.Seed, filters.Seeds, expand,
         };
         verb.SetAction(parsed =>
         {
-            Selection asked = which.Of(parsed) with { IsAlone = true };
-            if (parsed.GetValue(expand) && asked is not { Set: null, Seed: null })
+            Selection selection = filters.Of(parsed) with { IsAlone = true };
+            if (parsed.GetValue(expand) && selection is not { Set: null, Seed: null })
                 throw new ScenarioException("--expand prints whole scenarios; leave out --set and --seed");
-            if (parsed.GetValue(expand) && asked.Seeds is not null)
+            if (parsed.GetValue(expand) && selection.Seeds is not null)
                 throw new ScenarioException("--expand prints the file's own seeds; leave out --seeds");
-            ScenarioFile loaded = ScenarioFile.Load(parsed.GetRequiredValue(file), asked);
-            IReadOnlyList<PlannedRun> plan = Plan.Sample(loaded, asked.Seed);
-            IReadOnlyList<PlannedRun> runs = asked.Of(plan);
+            ScenarioFile loaded = ScenarioFile.Load(parsed.GetRequiredValue(file), selection);
+            IReadOnlyList<PlannedRun> plan = Plan.Sample(loaded, selection.Seed);
+            IReadOnlyList<PlannedRun> runs = selection.Of(plan);
             if (parsed.GetValue(expand))
             {
                 ProseWriter.Verbatim(output).Write(ExpandedFile.TextOf(loaded, runs.Select(run => run.Scenario)));
@@ -292,7 +292,7 @@ public sealed class CommandLine
             PlanText.Write(output, runs);
             output.Write($"{LikelyTime.Text(runs, Environment.ProcessorCount)}\n");
             foreach (Scenario scenario in runs.Select(run => run.Scenario).Distinct()
-                .Where(one => one is { Tune: not null, World: null }))
+                .Where(scenario => scenario is { Tune: not null, World: null }))
             {
                 TuneBudget budget = new(scenario);
                 budget.Refuse();
@@ -300,14 +300,14 @@ public sealed class CommandLine
                 output.Write($"{budget.Time(plan, Environment.ProcessorCount)}\n");
             }
 
-            string what = asked is { Scenario: null, Tag: null } ? "The file" : "The selected part of the file";
+            string what = selection is { Scenario: null, Tag: null } ? "The file" : "The selected part of the file";
             output.Write($"{what} is valid.\n");
             return ExitCode.Ok;
         });
         return verb;
     }
 
-    private Command ConformVerb()
+    private Command CreateConformVerb()
     {
         Argument<string> folder = new("DIR")
         {

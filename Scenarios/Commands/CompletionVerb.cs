@@ -43,7 +43,7 @@ internal static partial class CompletionVerb
             """,
     };
 
-    public static Command Of(RootCommand root, TextWriter output)
+    public static Command Create(RootCommand root, TextWriter output)
     {
         Argument<string> shell = new("SHELL") { Description = $"One of {string.Join(", ", Scripts.Keys)}." };
         shell.CompletionSources.Add([.. Scripts.Keys]);

@@ -20,7 +20,7 @@ internal static class ExportVerb
 
     private static readonly string[] Formats = [Parquet, OpenMetrics, Perfetto];
 
-    public static Command Of(TextWriter output, TextWriter error)
+    public static Command Create(TextWriter output, TextWriter error)
     {
         Argument<string> format = new("FORMAT") { Description = $"One of {string.Join(", ", Formats)}." };
         format.CompletionSources.Add(Formats);

@@ -22,9 +22,9 @@ public static class FlowSimApp
         {
             return RuleRegistry.During(register, () => Run(args), Assembly.GetEntryAssembly());
         }
-        catch (ScenarioException mistake)
+        catch (ScenarioException exception)
         {
-            Console.Error.Write(mistake.Message + "\n");
+            Console.Error.Write(exception.Message + "\n");
             return ExitCode.BadInput;
         }
     }

@@ -12,7 +12,7 @@ internal static class RecoverVerb
 {
     private const long MostViews = 1_000_000_000_000;
 
-    public static Command Of(TextWriter output, TextWriter error, int? columns, ProgressOutput? progress)
+    public static Command Create(TextWriter output, TextWriter error, int? columns, ProgressOutput? progress)
     {
         Option<string?> snapshot = new("--snapshot")
         {

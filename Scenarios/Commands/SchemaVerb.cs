@@ -17,7 +17,7 @@ internal static class SchemaVerb
 
     private static readonly byte[] ByteOrderMark = [0xef, 0xbb, 0xbf];
 
-    public static Command Of(TextWriter output)
+    public static Command Create(TextWriter output)
     {
         Option<string?> file = new("--for")
         {

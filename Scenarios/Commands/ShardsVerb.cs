@@ -14,7 +14,7 @@ internal static class ShardsVerb
 
     private static readonly string[] Words = [.. ShardScript.All.Select(script => script.Name), Missing, Verify];
 
-    public static Command Of(TextWriter output, TextWriter error)
+    public static Command Create(TextWriter output, TextWriter error)
     {
         Argument<string> what = new("WHAT") { Description = $"One of {string.Join(", ", Words)}." };
         what.CompletionSources.Add(Words);

@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Commands;
 /// <summary>The <c>explain</c> command.</summary>
 internal static class ExplainVerb
 {
-    public static Command Of(TextWriter output, TextWriter error)
+    public static Command Create(TextWriter output, TextWriter error)
     {
         Argument<string> file = new("FILE") { Description = "A scenario file." };
         Argument<string?> view = new("VIEW")

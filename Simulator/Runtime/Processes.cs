@@ -109,7 +109,7 @@ internal sealed class Processes
 
         clock = now;
         observation.Deeds?.Invoke(new Deed(now, node, -1, order.GetType().Name), observation.Digest);
-        observation.Digest.Add(World.Place(EventClass.Order, node, 0), (ulong)now.Nanoseconds, order.Number,
+        observation.Digest.Add(World.PackEventKey(EventClass.Order, node, 0), (ulong)now.Nanoseconds, order.Number,
             (ulong)order.Image);
         switch (order)
         {

@@ -16,11 +16,11 @@ internal sealed partial class World
             if (effect.Kind == EffectKind.Exit) exit ??= (StopCause)effect.Payload!;
         }
 
-        Notice? why = exit == StopCause.Outdated ? WhyOutdated() : null;
+        Notice? reason = exit == StopCause.Outdated ? FindOutdatedNotice() : null;
         effects.Clear();
         if (exit is not { } cause) return;
         inboxes?.Exits(due);
-        processes.Stop(now, due.Node, cause, why);
+        processes.Stop(now, due.Node, cause, reason);
         UpdatePresence(due.Node);
     }
 
@@ -34,12 +34,12 @@ internal sealed partial class World
 
     /// <summary>The notice among the current effects that says why a process exits as outdated; null for
     /// none.</summary>
-    private Notice? WhyOutdated()
+    private Notice? FindOutdatedNotice()
     {
         for (int i = 0; i < effects.Count; i++)
         {
-            if (effects[i].Payload is Notice why
-                and (Notice.StoppedAtBoundary or Notice.UnsupportedVersion or Notice.OutsideVersionRange)) return why;
+            if (effects[i].Payload is Notice found
+                and (Notice.StoppedAtBoundary or Notice.UnsupportedVersion or Notice.OutsideVersionRange)) return found;
         }
 
         return null;

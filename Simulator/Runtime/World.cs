@@ -13,7 +13,7 @@ namespace FlowSim;
 /// rule.</summary>
 internal sealed partial class World
 {
-    private const int EventsAtATime = 1 << 12;
+    private const int BatchSize = 1 << 12;
 
     private static readonly SimDuration Instant = new(1);
 
@@ -75,11 +75,11 @@ internal sealed partial class World
         transport = new Transport(agenda, links, new OutboundQueues(spec.Nodes.Count), weather, audiences,
             new BroadcastOrder(keys, luck), fleet.IsPast, seams.Schedule, passages, gossip);
         processing = new Processing(spec.AllProcessing, spec.NodeFaults, spec.Nodes, keys, luck);
-        work = new WorkScheduler(agenda, processing, Appraise, spec.Nodes.Count);
+        work = new WorkScheduler(agenda, processing, Classify, spec.Nodes.Count);
         alarms = new Alarms(agenda, spec.Nodes.Count);
         arrivals = new Arrivals(agenda, spec.Pipeline?.Workload, spec.Nodes, luck, spec.Protocol?.Governance);
         clocks = new Clocks(spec.NodeFaults);
-        processes = new Processes(spec, agenda, boot, fleet, observation, Forget, arrivals, calls, seams.HasCaughtUp);
+        processes = new Processes(spec, agenda, boot, fleet, observation, Reset, arrivals, calls, seams.HasCaughtUp);
         arrivals.Begin(processes.HoldsAnnouncement);
         if (passages is null) inboxes = TimeoutInboxes.Of(spec, seams, agenda, fleet, links, processing, work);
         transport.Gatherer = inboxes;
@@ -99,7 +99,7 @@ internal sealed partial class World
         RolloutState[] rollouts;
         try
         {
-            while (RunSome()) cancel.ThrowIfCancellationRequested();
+            while (RunBatch()) cancel.ThrowIfCancellationRequested();
             end = observation.HasReachedStopView ? now : observation.End;
             Event beyond = observation.HasReachedStopView
                 ? new Event(now, last.Order, last.Node, 0, null)
@@ -110,9 +110,9 @@ internal sealed partial class World
             processes.End(end);
             observation.Conclude(end);
         }
-        catch (InvariantViolation broken)
+        catch (InvariantViolation violation)
         {
-            broken.Digest = observation.Digest.Text;
+            violation.Digest = observation.Digest.Text;
             throw;
         }
 
@@ -129,11 +129,11 @@ internal sealed partial class World
 
     /// <summary>Runs a batch of events, so that the caller can check for cancellation between batches.</summary>
     /// <returns>False once the run is over.</returns>
-    private bool RunSome()
+    private bool RunBatch()
     {
         try
         {
-            for (int i = 0; i < EventsAtATime; i++)
+            for (int i = 0; i < BatchSize; i++)
             {
                 if (observation.HasReachedStopView || !TryPop(out Event due)) return false;
                 events++;
@@ -148,10 +148,10 @@ internal sealed partial class World
             deferred?.Trim();
             return true;
         }
-        catch (Exception broken) when (broken is not (InvariantViolation or RuleException or OutOfMemoryException))
+        catch (Exception failure) when (failure is not (InvariantViolation or RuleException or OutOfMemoryException))
         {
             throw new InvariantViolation(string.Create(CultureInfo.InvariantCulture,
-                $"{spec.Nodes[last.Node].Name} at {now.TotalSeconds:F9} s: {broken.Message}"), broken);
+                $"{spec.Nodes[last.Node].Name} at {now.TotalSeconds:F9} s: {failure.Message}"), failure);
         }
     }
 
@@ -184,7 +184,7 @@ internal sealed partial class World
         if (!fleet.IsUp(due.Node)
             || (due.Class is not (EventClass.Arrival or EventClass.Call) && !fleet.IsCurrent(due)))
         {
-            Tell(PassageStage.Dropped, due);
+            ReportPassage(PassageStage.Dropped, due);
             if (due.Payload is ClientCall call)
             {
                 observation.Report(new TraceEvent(now, new NodeId(due.Node), new Notice.Unanswered(call)));
@@ -222,7 +222,7 @@ internal sealed partial class World
                 OnArrival(due);
                 break;
             case EventClass.Processed:
-                Take(due, (Message)due.Payload!);
+                Receive(due, (Message)due.Payload!);
                 break;
             case EventClass.JobDone:
                 Step(due, InputKind.JobDone);
@@ -235,7 +235,7 @@ internal sealed partial class World
         }
     }
 
-    private void Forget(int node)
+    private void Reset(int node)
     {
         alarms.Clear(node);
         processing.Forget(node);
@@ -246,7 +246,7 @@ internal sealed partial class World
 
     private void OnArrival(in Event due)
     {
-        Tell(PassageStage.Arrived, due);
+        ReportPassage(PassageStage.Arrived, due);
         var message = (Message)due.Payload!;
         MessageKind kind = message.CachedKind;
         deliveries[(int)kind]++;
@@ -254,18 +254,18 @@ internal sealed partial class World
         {
             observation.Deeds?.Invoke(new Deed(now, due.Node, due.From, message), observation.Digest);
             observation.Digest.Add(
-                Place(EventClass.Arrival, due.Node, due.From), (ulong)now.Nanoseconds, message.Key, 0);
+                PackEventKey(EventClass.Arrival, due.Node, due.From), (ulong)now.Nanoseconds, message.Key, 0);
         }
 
         if (installations?.CanRead(due.Node, due.From, kind) == false)
         {
-            Tell(PassageStage.Ignored, due);
+            ReportPassage(PassageStage.Ignored, due);
             observation.Report(new TraceEvent(now, new NodeId(due.Node),
                 new Notice.Unreadable(new NodeId(due.From), kind)));
             return;
         }
 
-        SimTime? checkedAt = Appraise(due.Node, due.From, message) switch
+        SimTime? checkedAt = Classify(due.Node, due.From, message) switch
         {
             Worth.Reading => processing.Checked(now, due.Node, due.From, message),
             Worth.Caching => processing.Unchecked(now, due.Node, due.From, message, isAlone: true),
@@ -275,21 +275,21 @@ internal sealed partial class World
         if (done == SimTime.Never)
             observation.Report(new TraceEvent(now, new NodeId(due.Node), new Notice.Dropped(message)));
         else if (done > now) agenda.PushChecked(done, due.Node, due.From, message);
-        else Take(due, message);
+        else Receive(due, message);
     }
 
     /// <summary>Passes a validated message to the protocol, and frees its worker.</summary>
-    private void Take(in Event done, Message message)
+    private void Receive(in Event done, Message message)
     {
-        Tell(PassageStage.Taken, done);
+        ReportPassage(PassageStage.Taken, done);
         NodeId from = audiences.IdentityOf(done.From);
         SimDuration offset = clocks.OffsetOf(done.Node, now);
         bool mayBeDeferred = message.CachedKind.MayBeDeferred();
-        if (!mayBeDeferred) Record(done, InputKind.Received, message.Key);
+        if (!mayBeDeferred) AddToDigest(done, InputKind.Received, message.Key);
         fleet.CoreOf(done.Node).Receive(now + offset, from, message, effects);
         if (effects.Count > 0)
         {
-            if (mayBeDeferred) Record(done, InputKind.Received, message.Key);
+            if (mayBeDeferred) AddToDigest(done, InputKind.Received, message.Key);
             CarryOut(done, offset);
         }
 
@@ -297,7 +297,7 @@ internal sealed partial class World
     }
 
     /// <summary>Classifies a message before validation, and reports it if it is discarded.</summary>
-    private Worth Appraise(int node, int from, Message message)
+    private Worth Classify(int node, int from, Message message)
     {
         Worth worth = fleet.CoreOf(node).WorthOf(audiences.IdentityOf(from), message, asksAdmission);
         if (worth is Worth.Nothing or Worth.NothingEver)
@@ -309,7 +309,7 @@ internal sealed partial class World
     private void Step(in Event due, InputKind kind)
     {
         SimDuration offset = clocks.OffsetOf(due.Node, now);
-        Record(due, kind, due.Payload switch
+        AddToDigest(due, kind, due.Payload switch
         {
             Publication publication => publication.Proposal.Key,
             Job job => job.Occasion,
@@ -321,13 +321,13 @@ internal sealed partial class World
     }
 
     /// <summary>Adds a node's input to the run's trace digest.</summary>
-    private void Record(in Event due, InputKind kind, ulong key)
+    private void AddToDigest(in Event due, InputKind kind, ulong key)
     {
-        if (observation.Deeds is not null) TellDeed(due, kind);
-        observation.Digest.Add(Place(due.Class, due.Node, due.From), (ulong)now.Nanoseconds, key, (ulong)kind);
+        if (observation.Deeds is not null) ReportDeed(due, kind);
+        observation.Digest.Add(PackEventKey(due.Class, due.Node, due.From), (ulong)now.Nanoseconds, key, (ulong)kind);
     }
 
-    private void TellDeed(in Event due, InputKind kind)
+    private void ReportDeed(in Event due, InputKind kind)
     {
         bool isMessage = kind == InputKind.Received;
         var input = new Input(kind, isMessage ? audiences.IdentityOf(due.From) : default, due.Payload);
@@ -336,16 +336,16 @@ internal sealed partial class World
 
     /// <summary>Notifies the network probes; allocates nothing if there are none.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void Tell(PassageStage stage, in Event due)
+    private void ReportPassage(PassageStage stage, in Event due)
     {
-        if (passages is not null) TellPassage(stage, due);
+        if (passages is not null) ReportMessagePassage(stage, due);
     }
 
-    private void TellPassage(PassageStage stage, in Event due)
+    private void ReportMessagePassage(PassageStage stage, in Event due)
     {
         if (due.Payload is Message message) passages!(new Passage(stage, now, due.From, due.Node, message, now));
     }
 
-    internal static ulong Place(EventClass kind, int node, int from) =>
+    internal static ulong PackEventKey(EventClass kind, int node, int from) =>
         (0x80UL << 56) | ((ulong)kind << 48) | ((ulong)(uint)(node & 0xFFFFFF) << 24) | (uint)(from & 0xFFFFFF);
 }

@@ -51,10 +51,10 @@ public sealed partial class Batch
     }
 
     public void ReportMap(OnRecord on, ScenarioMap map, ResultsFolder folder) =>
-        ExportTo(Evaluation.Of(on, MapReport.Of(on, map)), folder);
+        ExportTo(Evaluation.Evaluate(on, MapReport.Of(on, map)), folder);
 
     public void ReportGrid(OnRecord on, ScenarioGrid grid, ResultsFolder folder) =>
-        ExportTo(Evaluation.Of(on, GridReport.Of(on, grid)), folder);
+        ExportTo(Evaluation.Evaluate(on, GridReport.Of(on, grid)), folder);
 
     public void WriteReplay(PlannedRun run) => output.Write($"Timeline of one run: {TimelineLine(run)}\n");
 
@@ -81,7 +81,7 @@ public sealed partial class ResultsFolder
             [.. ReportFiles.All.Skip(1), (_, reports) => reports.Figure("compare", differences)]);
 
     public string Write(string scenarioFile, IReadOnlyList<CostStudy> costs, Shortlist? shortlist) =>
-        Write(scenarioFile, costs[0].Scenario, reports => ReportFiles.Conditions(costs, shortlist, reports));
+        Write(scenarioFile, costs[0].Scenario, reports => ReportFiles.WriteConditions(costs, shortlist, reports));
 
     public string Write(string scenarioFile, SensitivityStudy study, SummaryTable table) =>
         Write(scenarioFile, Outcome(study.Scenario, ReportKind.Sensitivity, [], table) with { Sensitivity = study });
@@ -151,13 +151,13 @@ public static partial class BrokenChains
 // Released API, replaced by the overload of Add that takes a ScenarioOutcome.
 public sealed partial class PageReport
 {
-    public void Add(OnRecord on) => Add(Evaluation.Of(on));
+    public void Add(OnRecord on) => Add(Evaluation.Evaluate(on));
 
-    public void Add(OnRecord on, JudgedStudy study) => Add(Evaluation.OfSets(on, study));
+    public void Add(OnRecord on, JudgedStudy study) => Add(Evaluation.EvaluateSets(on, study));
 
-    public void Add(OnRecord on, MapStudy map) => Add(Evaluation.Of(on, map));
+    public void Add(OnRecord on, MapStudy map) => Add(Evaluation.Evaluate(on, map));
 
-    public void Add(OnRecord on, GridStudy grid) => Add(Evaluation.Of(on, grid));
+    public void Add(OnRecord on, GridStudy grid) => Add(Evaluation.Evaluate(on, grid));
 
     public void Add(OnRecord on, JudgedStudy study, RobustnessStudy robustness, IReadOnlyList<string> answer) => Add(on,
         Answered(on, study, Costs.Of(on.CostsOf([robustness.Metric]), study.Shortlist, robustness))

@@ -14,52 +14,52 @@ internal static class Evaluation
     /// <summary>
     /// Evaluates any scenario except a <c>tune</c> search. Only this method chooses the kind of study.
     /// </summary>
-    /// <param name="ofSets">Evaluates parameter sets; null for <see cref="OfSets"/>.</param>
-    public static ScenarioOutcome Of(OnRecord on, Func<OnRecord, ScenarioOutcome>? ofSets = null)
+    /// <param name="evaluateSets">Evaluates parameter sets; null for <see cref="EvaluateSets"/>.</param>
+    public static ScenarioOutcome Evaluate(OnRecord runs, Func<OnRecord, ScenarioOutcome>? evaluateSets = null)
     {
-        bool hasRuns = on.Completed.Count > 0;
-        switch (on.Scenario)
+        bool hasRuns = runs.Completed.Count > 0;
+        switch (runs.Scenario)
         {
             case { Map: { } map }:
-                return hasRuns ? Of(on, MapReport.Of(on, map)) : CommonOutcome(on, StudyKind.Map, ReportKind.Map);
+                return hasRuns ? Evaluate(runs, MapReport.Of(runs, map)) : CommonOutcome(runs, StudyKind.Map, ReportKind.Map);
             case { ComparesSets: true } when hasRuns:
-                ScenarioOutcome sets = ofSets?.Invoke(on) ?? OfSets(on, on.Judged);
+                ScenarioOutcome sets = evaluateSets?.Invoke(runs) ?? EvaluateSets(runs, runs.Judged);
                 // An upgrade study that expands to a grid also gets the grid reports, for compatibility with 0.2.0.
-                return on.Scenario.Grid is null ? sets : sets with { Grid = GridReport.Of(on, on.Scenario.Grid) };
+                return runs.Scenario.Grid is null ? sets : sets with { Grid = GridReport.Of(runs, runs.Scenario.Grid) };
             case { Grid: { } grid } when hasRuns:
-                return Of(on, GridReport.Of(on, grid));
+                return Evaluate(runs, GridReport.Of(runs, grid));
             case { Grid: not null } or { Arms.Count: > 0 }:
-                return OfGrid(on);
+                return CreateGridOutcome(runs);
             default:
-                return CommonOutcome(on, on.Scenario.Sets.Count > 1 ? StudyKind.Comparison : StudyKind.Single);
+                return CommonOutcome(runs, runs.Scenario.Sets.Count > 1 ? StudyKind.Comparison : StudyKind.Single);
         }
     }
 
     /// <summary>The outcome of one or more parameter sets.</summary>
     /// <param name="metrics">Metrics to include besides the usual ones.</param>
-    public static ScenarioOutcome OfSets(OnRecord on, JudgedStudy judged, IEnumerable<string>? metrics = null)
+    public static ScenarioOutcome EvaluateSets(OnRecord runs, JudgedStudy judged, IEnumerable<string>? metrics = null)
     {
-        AnswerSubject? subject = on.Scenario.Subject?.Value;
-        string[] named = [.. on.ExpectedMetrics, .. metrics ?? [], .. RuleEvaluation.Price(on)];
-        bool comparesLatencies = subject is AnswerSubject.Price && on.Scenario.Compression is null;
+        AnswerSubject? subject = runs.Scenario.Subject?.Value;
+        string[] named = [.. runs.ExpectedMetrics, .. metrics ?? [], .. RuleEvaluation.Price(runs)];
+        bool comparesLatencies = subject is AnswerSubject.Price && runs.Scenario.Compression is null;
         string[] added = comparesLatencies ? [.. LatencySubject.BlockFinality.Except(named)] : [];
-        ScenarioOutcome common = CommonOutcome(on, SetEvaluation.KindOf(judged));
-        ResultProblem[] reversals = [.. Reversals(on, judged)];
+        ScenarioOutcome common = CommonOutcome(runs, SetEvaluation.KindOf(judged));
+        ResultProblem[] reversals = [.. FindReversals(runs, judged)];
         ScenarioResult result = SetEvaluation.AddedTo(common.Result, judged, [.. named, .. added]);
         result = result with
         {
             PlannedSubject = subject,
-            HasStudyDefaults = on.IsStudy && on.Scenario.Criteria.Written.Count + on.Scenario.Limits.Count == 0,
+            HasStudyDefaults = runs.IsStudy && runs.Scenario.Criteria.Written.Count + runs.Scenario.Limits.Count == 0,
             // Released estimates keep their places in result.json.
-            Estimates = [.. result.Estimates.OrderBy(one =>
-                (RunPeriods.Has(one.Metric), added.Contains(one.Metric)))],
-            Problems = [.. result.Problems, .. reversals, .. on.IsStudy ? [] : SetEvaluation.Overloads(judged)],
+            Estimates = [.. result.Estimates.OrderBy(estimate =>
+                (RunPeriods.Has(estimate.Metric), added.Contains(estimate.Metric)))],
+            Problems = [.. result.Problems, .. reversals, .. runs.IsStudy ? [] : SetEvaluation.Overloads(judged)],
         };
-        if (on.IsStudy)
+        if (runs.IsStudy)
         {
-            result = SetEvaluation.WithArms(result, judged, [.. on.Scenario.Arms.Select(arm => arm with
+            result = SetEvaluation.WithArms(result, judged, [.. runs.Scenario.Arms.Select(arm => arm with
             {
-                IsInFlowGo = on.Divergence?.Arms.FirstOrDefault(rates =>
+                IsInFlowGo = runs.Divergence?.Arms.FirstOrDefault(rates =>
                     rates.Set == arm.Set)?.Drawback is null
                     && !common.Result.SetsWithRules.Contains(arm.Set),
             })]);
@@ -70,21 +70,21 @@ internal static class Evaluation
             HaltRisk = HaltRiskResult.Of(result, judged),
             DivergedRuns = DivergedRuns.Of(result, judged),
         };
-        result = SweepEvaluation.AddedTo(result, on, judged);
-        if (on.IsStudy) common = common with { Report = ReportKind.Grid, Rates = (result, common.Runs) };
+        result = SweepEvaluation.AddedTo(result, runs, judged);
+        if (runs.IsStudy) common = common with { Report = ReportKind.Grid, Rates = (result, common.Runs) };
         return common with
         {
             Result = result,
             Judged = judged,
-            Costs = on.Costs,
-            Complaints = [.. common.Complaints, .. reversals.Select(one => one.Detail!)],
+            Costs = runs.Costs,
+            Complaints = [.. common.Complaints, .. reversals.Select(problem => problem.Detail!)],
         };
     }
 
     /// <summary>Evaluates stored runs whose plan is unavailable: per-set metrics and halts only.</summary>
     /// <remarks>An upgrade gets no divergence estimate or verdict, because only the plan says in which period
     /// divergences count.</remarks>
-    public static ScenarioOutcome OfStored(IReadOnlyList<Measurement> runs, Criteria criteria)
+    public static ScenarioOutcome EvaluateStored(IReadOnlyList<Measurement> runs, Criteria criteria)
     {
         var judged = JudgedStudy.Of(runs, criteria);
         ScenarioResult sets = SetEvaluation.Of(judged);
@@ -99,28 +99,28 @@ internal static class Evaluation
         { Judged = judged };
     }
 
-    public static ScenarioOutcome Of(OnRecord on, MapStudy map)
+    public static ScenarioOutcome Evaluate(OnRecord runs, MapStudy map)
     {
-        ScenarioOutcome common = CommonOutcome(on, StudyKind.Map, ReportKind.Map);
-        WrittenMap text = on.Scenario.Map!.Text;
-        MapResult cells = MapResult.Of(map) with { IsXSets = text.X.IsSets, IsYSets = text.Y.IsSets };
+        ScenarioOutcome common = CommonOutcome(runs, StudyKind.Map, ReportKind.Map);
+        WrittenMap written = runs.Scenario.Map!.Text;
+        MapResult cells = MapResult.Of(map) with { IsXSets = written.X.IsSets, IsYSets = written.Y.IsSets };
         return common with { Result = common.Result with { Map = cells }, Map = map };
     }
 
-    public static ScenarioOutcome Of(OnRecord on, GridStudy grid)
+    public static ScenarioOutcome Evaluate(OnRecord runs, GridStudy grid)
     {
-        ScenarioOutcome common = OfGrid(on);
+        ScenarioOutcome common = CreateGridOutcome(runs);
         ScoreResult[] scores = [.. grid.Scoreboard.Select(score =>
             new ScoreResult(score.Criterion, score.Strategy, score.Verdict, score.Met, score.Seeds))];
-        if (on.Scenario.OrderingArms.Count > 0)
+        if (runs.Scenario.OrderingArms.Count > 0)
         {
-            LimitationsResult table = LimitationsEvaluation.Of(on, grid);
-            ShownBy? example = table.Mechanisms.First(one => one.Name == table.Subject)
-                .Orderings.MaxBy(one => one.Outcome)?.Run;
+            LimitationsResult table = LimitationsEvaluation.Of(runs, grid);
+            ShownBy? example = table.Mechanisms.First(mechanism => mechanism.Name == table.Subject)
+                .Orderings.MaxBy(ordering => ordering.Outcome)?.Run;
             return common with
             {
                 Result = common.Result with { Scoreboard = scores, Limitations = table },
-                Example = example is null ? common.Example : new RunKey(on.Scenario.Name, example.Set, example.Seed),
+                Example = example is null ? common.Example : new RunKey(runs.Scenario.Name, example.Set, example.Seed),
             };
         }
 
@@ -128,69 +128,69 @@ internal static class Evaluation
     }
 
     /// <summary>Builds the parts common to all kinds of outcome.</summary>
-    public static ScenarioOutcome CommonOutcome(OnRecord on, StudyKind kind, ReportKind report = ReportKind.Summary)
+    public static ScenarioOutcome CommonOutcome(OnRecord runs, StudyKind kind, ReportKind report = ReportKind.Summary)
     {
-        BoundEvaluation bounds = new(on);
-        ScenarioResult frame = Frame(on, kind, bounds);
-        Measurement[] runs = on.Measured;
-        return new ScenarioOutcome(frame, frame.RareCause is null ? report : ReportKind.Divergence, runs)
+        BoundEvaluation bounds = new(runs);
+        ScenarioResult result = CreateCommonResult(runs, kind, bounds);
+        Measurement[] measured = runs.Measured;
+        return new ScenarioOutcome(result, result.RareCause is null ? report : ReportKind.Divergence, measured)
         {
-            On = on,
-            Rates = (on.Divergence is null ? null : frame with { Kind = StudyKind.Divergence }, runs),
+            On = runs,
+            Rates = (runs.Divergence is null ? null : result with { Kind = StudyKind.Divergence }, measured),
             Complaints = bounds.Complaints,
-            Example = (frame.RareCause is { } risks ? risks.ExampleRun() : FirstTroubled(on))
-                ?? runs.FirstOrDefault()?.Key,
+            Example = (result.RareCause is { } risks ? risks.ExampleRun() : FindTroubledRun(runs))
+                ?? measured.FirstOrDefault()?.Key,
         };
     }
 
     /// <summary>Builds the parts common to all results: study size, problems and divergence rates.</summary>
-    private static ScenarioResult Frame(OnRecord on, StudyKind kind, BoundEvaluation bounds)
+    private static ScenarioResult CreateCommonResult(OnRecord runs, StudyKind kind, BoundEvaluation bounds)
     {
-        Scenario scenario = on.Scenario;
-        OnRecord[] byCondition = [on, .. on.In(scenario.Conditions)];
-        string[] conditions = [scenario.Condition, .. byCondition.Skip(1).Select(there => there.Scenario.World!)];
-        return RareCauseEvaluation.Over(on, new ScenarioResult
+        Scenario scenario = runs.Scenario;
+        OnRecord[] byCondition = [runs, .. runs.In(scenario.Conditions)];
+        string[] conditions = [scenario.Condition, .. byCondition.Skip(1).Select(variant => variant.Scenario.World!)];
+        return RareCauseEvaluation.Over(runs, new ScenarioResult
         {
             Scenario = scenario.Name,
             Question = scenario.Question,
             Descriptions = scenario.Descriptions,
             SetValues = scenario.DifferingValues?.Value,
             LargeOperators =
-                [.. byCondition.SelectMany(there => LateSelection.Large(there.Completed.Select(run => run.Run)))],
-            Premises = PremisesOf(on),
+                [.. byCondition.SelectMany(variant => LateSelection.Large(variant.Completed.Select(run => run.Run)))],
+            Premises = ListPremises(runs),
             Levels = SimulatedLevels.Of(scenario),
             NameParts = SweepFactors.NamePartsIn(scenario),
             Kind = kind,
             Nodes = scenario.Nodes.Count,
-            Networks = [.. byCondition.SelectMany(there => there.Scenario.NodeLists).Select(NetworkSize.From).Distinct()],
-            Seeds = on.Completed.Select(run => run.Run.Spec.Seed).Distinct().Count(),
+            Networks = [.. byCondition.SelectMany(variant => variant.Scenario.NodeLists).Select(NetworkSize.From).Distinct()],
+            Seeds = runs.Completed.Select(run => run.Run.Spec.Seed).Distinct().Count(),
             SeedsWithOutage = scenario.Strata is not null || scenario.Sets.All(set => scenario.In(set).Outages is null)
-                ? null : on.Completed
+                ? null : runs.Completed
                 .Where(run => EventScreen.FirstOutage(run.Run.Spec)?.Nanoseconds < run.Record.EndedAtNanoseconds)
                 .DistinctBy(run => run.Run.Spec.Seed).Count(),
-            Runs = byCondition.Sum(there => there.Completed.Count),
-            PlannedRuns = byCondition.Sum(there => there.Planned),
+            Runs = byCondition.Sum(variant => variant.Completed.Count),
+            PlannedRuns = byCondition.Sum(variant => variant.Planned),
             Sets = [.. scenario.Sets.Select(set => set.Name)],
             Conditions = conditions,
             FaultPeriods = FaultPeriods.Of(conditions.Zip(byCondition)),
-            Problems = ProblemSearch.Of(on, bounds),
-            Samples = [.. on.Samples],
-            OverriddenConditions = [.. on.Cancelled],
-            Unchanged = UnchangedSearch.Of(on),
-            Caveats = [.. PlanCaveats.OfSelection(scenario), .. PlanCaveats.Of(byCondition.Concat(on.In(scenario.Challenge))
-                .Select(there => there.Completed.Select(run => run.Run)))],
+            Problems = ProblemSearch.Of(runs, bounds),
+            Samples = [.. runs.Samples],
+            OverriddenConditions = [.. runs.Cancelled],
+            Unchanged = UnchangedSearch.Of(runs),
+            Caveats = [.. PlanCaveats.OfSelection(scenario), .. PlanCaveats.Of(byCondition.Concat(runs.In(scenario.Challenge))
+                .Select(variant => variant.Completed.Select(run => run.Run)))],
             IdleKeys = scenario.IdleKeys?.Value ?? [],
-            IgnoredFlags = [.. scenario.IgnoredFlags.Concat(on.Others.SelectMany(
-                there => there.Scenario.IgnoredFlags.Except(scenario.IgnoredFlags),
-                (there, one) => $"Under '{there.Scenario.World}': {one}"))],
-            SetsWithRules = RuleEvaluation.Sets(on),
+            IgnoredFlags = [.. scenario.IgnoredFlags.Concat(runs.Others.SelectMany(
+                variant => variant.Scenario.IgnoredFlags.Except(scenario.IgnoredFlags),
+                (variant, flag) => $"Under '{variant.Scenario.World}': {flag}"))],
+            SetsWithRules = RuleEvaluation.Sets(runs),
             SetsWithLeaderOnlyFinality = RuleEvaluation.LeaderOnlyFinality(scenario),
-            RuleRollouts = RuleEvaluation.Rollouts(on),
+            RuleRollouts = RuleEvaluation.Rollouts(runs),
             Expectations = [.. bounds.Tallies],
             Bounds = bounds.All,
-            Divergence = on.Divergence,
+            Divergence = runs.Divergence,
             ScheduleEstimates = StudyEstimates.Of(scenario)
-                .WithDecidingInput(on.Completed.Select(run => run.Run.Set.Name))
+                .WithDecidingInput(runs.Completed.Select(run => run.Run.Set.Name))
                 is [_, ..] estimates ? estimates : null,
             Joiners = scenario.Joiners.Count > 0 ? scenario.Joiners : null,
             TimeCompression = scenario.Compression,
@@ -198,38 +198,38 @@ internal static class Evaluation
     }
 
     /// <summary>The assumptions, with a row for each condition, and for each challenge that changes a study.</summary>
-    private static IReadOnlyList<Premise> PremisesOf(OnRecord on)
+    private static IReadOnlyList<Premise> ListPremises(OnRecord runs)
     {
-        if (on.Scenario.Inputs is null) return [];
-        IEnumerable<OnRecord> variants = on.In(on.Scenario.Conditions).Concat(on.In(on.Scenario.Challenge)
-            .Where(there => there.Scenario.VariantLayers.Above.Any(one => one.Study is not null)));
-        PlannedRun[] scripted = on.IsStudy ? [] : [.. on.Completed.Select(run => run.Run)
+        if (runs.Scenario.Inputs is null) return [];
+        IEnumerable<OnRecord> variants = runs.In(runs.Scenario.Conditions).Concat(runs.In(runs.Scenario.Challenge)
+            .Where(variant => variant.Scenario.VariantLayers.Above.Any(layer => layer.Study is not null)));
+        PlannedRun[] scripted = runs.IsStudy ? [] : [.. runs.Completed.Select(run => run.Run)
             .DistinctBy(run => run.Set.Name).Where(run => run.Spec.Upgrade is not null)];
-        return ScenarioPremises.Of(on.Scenario,
-            [.. variants.Select(there => there.Scenario).DistinctBy(there => there.Name)],
+        return ScenarioPremises.Of(runs.Scenario,
+            [.. variants.Select(variant => variant.Scenario).DistinctBy(variant => variant.Name)],
             scripted is [] ? [] : DivergenceEvaluation.AssumptionsOf(scripted, "The software has"));
     }
 
     /// <summary>Keeps one kind of problem from affecting the exit code. The problem is still reported.</summary>
     public static ScenarioResult Tolerating(ScenarioResult result, ProblemKind kind) => result with
     {
-        Problems = [.. result.Problems.Select(one => one.Kind == kind ? one with { Status = ResultStatus.Ok } : one)],
+        Problems = [.. result.Problems.Select(problem => problem.Kind == kind ? problem with { Status = ResultStatus.Ok } : problem)],
     };
 
-    private static ScenarioOutcome OfGrid(OnRecord on) =>
-        on.Scenario.OrderingArms.Count > 0 ? CommonOutcome(on, StudyKind.Grid, ReportKind.Limitations)
-        : CommonOutcome(on, on.IsStudy ? StudyKind.Divergence : StudyKind.Grid,
-            on.Scenario.Grid is null ? ReportKind.Divergence : ReportKind.Grid);
+    private static ScenarioOutcome CreateGridOutcome(OnRecord runs) =>
+        runs.Scenario.OrderingArms.Count > 0 ? CommonOutcome(runs, StudyKind.Grid, ReportKind.Limitations)
+        : CommonOutcome(runs, runs.IsStudy ? StudyKind.Divergence : StudyKind.Grid,
+            runs.Scenario.Grid is null ? ReportKind.Divergence : ReportKind.Grid);
 
     /// <summary>The first run that diverged, halted, got stuck or deviated from its plan; null for none.</summary>
-    private static RunKey? FirstTroubled(OnRecord on) =>
-        on.Divergence?.Arms.SelectMany(arm => arm.Cases).FirstOrDefault(one => one.Case.Divergence is not null)?.Run
-        ?? on.Others.Prepend(on).SelectMany(there => there.Measured)
+    private static RunKey? FindTroubledRun(OnRecord runs) =>
+        runs.Divergence?.Arms.SelectMany(arm => arm.Cases).FirstOrDefault(found => found.Case.Divergence is not null)?.Run
+        ?? runs.Others.Prepend(runs).SelectMany(variant => variant.Measured)
             .FirstOrDefault(run => Symptoms.Of(run).Count > 0)?.Key
-        ?? on.Divergence?.Arms.SelectMany(arm => arm.Cases).FirstOrDefault(one => one.Case.IsStuck)?.Run
-        ?? on.Measured.FirstOrDefault(run => run[SkippedActions.Count.Name] > 0)?.Key;
+        ?? runs.Divergence?.Arms.SelectMany(arm => arm.Cases).FirstOrDefault(found => found.Case.IsStuck)?.Run
+        ?? runs.Measured.FirstOrDefault(run => run[SkippedActions.Count.Name] > 0)?.Key;
 
-    private static IEnumerable<ResultProblem> Reversals(OnRecord runs, JudgedStudy judged) =>
+    private static IEnumerable<ResultProblem> FindReversals(OnRecord runs, JudgedStudy judged) =>
         from answer in judged.Challenged
         where answer.IsReversed || IsReversedAsRun(runs, answer)
         let challenged = SensitivityAnswer.Of(answer)

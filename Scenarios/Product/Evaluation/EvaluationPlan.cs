@@ -45,14 +45,14 @@ internal sealed record EvaluationPlan
 
     /// <summary>The plan for a caller that has only some of a scenario's planned runs.</summary>
     public static EvaluationPlan For(Scenario scenario) =>
-        Known.GetValue(scenario, whole => new EvaluationPlan(whole, () => Plan.OnePerSet(whole)));
+        Known.GetValue(scenario, key => new EvaluationPlan(key, () => Plan.OnePerSet(key)));
 
     /// <summary>Whether a run is the control of another set's change, and so has nothing to recover from.</summary>
     public bool IsControl(PlannedRun run) => hasControls.Value && !PlansChange(run.Spec);
 
     /// <summary>Whether a set's own value overrides that of the scenario's condition or model variant.</summary>
     public bool OverridesVariant(string set) =>
-        Scenario.World is not null && Scenario.Cancelled.Any(one => one.Set == set);
+        Scenario.World is not null && Scenario.Cancelled.Any(cancelled => cancelled.Set == set);
 
     /// <summary>A set's run with the first seed. The seed chooses the faulty nodes, so sets can be told apart only by
     /// runs with the same one.</summary>

@@ -10,8 +10,8 @@ public sealed partial record OnRecord
     /// <summary>The verdicts in the variants under <c>challenge</c>, from a view of their runs.</summary>
     internal IReadOnlyList<VariedAnswer> Challenged(Func<Measurement, Measurement> view) =>
         Scenario.Challenge.Count == 0 ? [] : SensitivityStudy.Of(Comparable,
-            [.. In(Scenario.Challenge).Select(other =>
-                new OtherRuns(other.Scenario.World!, "", [.. other.Comparable.Select(view)]))],
+            [.. In(Scenario.Challenge).Select(variant =>
+                new OtherRuns(variant.Scenario.World!, "", [.. variant.Comparable.Select(view)]))],
             Scenario.Criteria).Answers;
 
     /// <summary>The verdicts on the sets, and whether they hold in the variants listed under <c>challenge</c>.
@@ -20,20 +20,20 @@ public sealed partial record OnRecord
 
     /// <summary>The same, with verdicts on the periods of some further metrics.</summary>
     internal JudgedStudy JudgedWith(IEnumerable<string> metrics) =>
-        JudgedBy(Scenario.Criteria with { Named = [.. metrics, .. Scenario.NamedMetrics.Select(one => one.Name)] });
+        Judge(Scenario.Criteria with { Named = [.. metrics, .. Scenario.NamedMetrics.Select(metric => metric.Name)] });
 
-    private JudgedStudy JudgedBy(Criteria criteria) => JudgedStudy.Of(Comparable, criteria) with
+    private JudgedStudy Judge(Criteria criteria) => JudgedStudy.Of(Comparable, criteria) with
     {
         Condition = Condition,
         Violated = Violated,
         Challenged = Challenged(run => run),
-        Assumed = [.. Scenario.Assumed.Select(one => one.Name.Text)],
+        Assumed = [.. Scenario.Assumed.Select(assumption => assumption.Name.Text)],
         Conditions =
         [
-            .. from there in In(Scenario.Conditions)
-               where there.Completed.Count > 0
-               select new JudgedThere(there.Scenario.World!,
-                   JudgedStudy.Of(there.AsCondition, criteria.Deciding) with { Violated = there.Violated }),
+            .. from variant in In(Scenario.Conditions)
+               where variant.Completed.Count > 0
+               select new JudgedThere(variant.Scenario.World!,
+                   JudgedStudy.Of(variant.AsCondition, criteria.Deciding) with { Violated = variant.Violated }),
         ],
         Shortlist = Shortlist,
     };
@@ -48,7 +48,7 @@ public sealed partial record OnRecord
     /// <summary>A primary latency after the recovery and during the disturbance, as far as runs have those.</summary>
     private IEnumerable<MetricDefinition> RankingPeriods(MetricDefinition metric)
     {
-        Measurement[] runs = [.. Others.Prepend(this).SelectMany(there => there.Measured)];
+        Measurement[] runs = [.. Others.Prepend(this).SelectMany(variant => variant.Measured)];
         if (!Scenario.Criteria.Deciding.RanksByPeriod(metric.Name)) yield break;
         if (runs.Any(run => run.IsDisturbed)) yield return PeriodMetrics.In(metric.Name, Period.After);
         if (runs.Any(run => run.Periods?.HasDuring is true)) yield return PeriodMetrics.In(metric.Name, Period.During);
@@ -59,15 +59,15 @@ public sealed partial record OnRecord
     [
         // Expected downtime is weighted over all conditions, so it has no value for a single one. Show halts instead,
         // which a median downtime would hide.
-        .. metrics.Select(one => Scenario.IsWeighted && one == WindowMetrics.Downtime ? WindowMetrics.Halted : one)
+        .. metrics.Select(metric => Scenario.IsWeighted && metric == WindowMetrics.Downtime ? WindowMetrics.Halted : metric)
             .Distinct().Select(metric => CostStudy.Of(new RunsThere(Condition, Comparable), UnderConditions, metric)),
     ];
 
     /// <summary>The comparison of sets in the base case and every simulated model variant.</summary>
     public RobustnessStudy Robustness => RobustnessStudy.Of(
         RankingPeriods(PrimaryMetrics.First()).FirstOrDefault(PrimaryMetrics.First()),
-        [.. Others.Prepend(this).Where(there => there.Completed.Count > 0 && there.OwnCriteria.Decides.Count > 0)
-            .Select(there => there.Sets).OrderBy(there => Scenario.Conditions.ToList().IndexOf(there.Condition))]);
+        [.. Others.Prepend(this).Where(variant => variant.Completed.Count > 0 && variant.OwnCriteria.Decides.Count > 0)
+            .Select(variant => variant.Sets).OrderBy(variant => Scenario.Conditions.ToList().IndexOf(variant.Condition))]);
 
     /// <summary>
     /// The criteria for comparing parameter sets within this model variant. Downtime is not a primary metric if the
@@ -83,12 +83,12 @@ public sealed partial record OnRecord
     {
         get
         {
-            RunsThere there = AsRuns(AsCondition);
-            return new JudgedThere(Condition, JudgedStudy.Of(there.Runs, OwnCriteria) with { Violated = Violated })
+            RunsThere runs = AsRuns(AsCondition);
+            return new JudgedThere(Condition, JudgedStudy.Of(runs.Runs, OwnCriteria) with { Violated = Violated })
             {
                 Instead = string.Join(", ", Scenario.Origin.Alternatives),
                 Out = [.. Scenario.Sets.Select(set => set.Name).Where(set => Limits.Any(limit =>
-                    limit.HoldsIn(Condition) && limit.Of(set, there) is { IsShown: true }))],
+                    limit.HoldsIn(Condition) && limit.Of(set, runs) is { IsShown: true }))],
             };
         }
     }
@@ -101,11 +101,11 @@ public sealed partial record OnRecord
 
     /// <summary>The scenario's <c>limits</c> that apply to this model variant or to a simulated condition.</summary>
     private IReadOnlyList<SetLimit> Limits => [.. WrittenLimits
-        .Where(limit => limit.HoldsIn(Condition) || UnderConditions.Any(there => limit.HoldsIn(there.Condition)))];
+        .Where(limit => limit.HoldsIn(Condition) || UnderConditions.Any(runs => limit.HoldsIn(runs.Condition)))];
 
     internal IEnumerable<SetLimit> WrittenLimits => Scenario.Limits.Select(limit => limit.AsSetLimit)
         .Select(limit => limit.Limit.Metric != WindowMetrics.Downtime ? limit
-            : limit with { NotIn = [.. Scenario.Chances.All.Select(one => one.Condition)] });
+            : limit with { NotIn = [.. Scenario.Chances.All.Select(chance => chance.Condition)] });
 
-    private IReadOnlyList<RunsThere> UnderConditions => [.. In(Scenario.Conditions).Select(other => other.Paired)];
+    private IReadOnlyList<RunsThere> UnderConditions => [.. In(Scenario.Conditions).Select(variant => variant.Paired)];
 }

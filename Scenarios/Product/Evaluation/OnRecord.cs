@@ -22,7 +22,7 @@ public sealed partial record OnRecord(
     /// <summary>The cached runs, in plan order.</summary>
     public IReadOnlyList<(PlannedRun Run, RunRecord Record)> Runs
     {
-        get => [.. Completed.Select(one => (one.Run, one.Record))];
+        get => [.. Completed.Select(run => (run.Run, run.Record))];
         init => Completed = RunCompletion.TakeAsGiven(value);
     }
 
@@ -40,42 +40,42 @@ public sealed partial record OnRecord(
     /// <param name="isWhole">Whether to keep per-view data, if the scenario's reports use it.</param>
     public static OnRecord Of(
         Scenario scenario, IReadOnlyList<PlannedRun> plan, RecordStore store, bool isWhole = true) =>
-        Of(scenario, plan, store.Find, isWhole);
+        Load(scenario, plan, store.Find, isWhole);
 
     /// <summary>All runs of a scenario, in the base case and its model variants. Simulates the missing ones.</summary>
-    internal static OnRecord Of(ScenarioFile file, Scenario scenario, IRunSource source, CancellationToken cancel)
+    internal static OnRecord Simulate(ScenarioFile file, Scenario scenario, IRunSource source, CancellationToken cancel)
     {
         IReadOnlyList<PlannedRun> plan = Plan.Of(file);
         PlannedRun[] own = [.. plan.Where(run => run.Scenario == scenario)];
-        IReadOnlyList<PlannedRun> elsewhere = OtherWorlds.Of(own, plan);
-        return Of(scenario, elsewhere.Select(run => run.Scenario).Distinct(), plan, source.Find,
-            source.Simulate(file, [.. own, .. elsewhere], cancel), asked: null);
+        IReadOnlyList<PlannedRun> variantRuns = OtherWorlds.Of(own, plan);
+        return LoadWithVariants(scenario, variantRuns.Select(run => run.Scenario).Distinct(), plan, source.Find,
+            source.Simulate(file, [.. own, .. variantRuns], cancel), asked: null);
     }
 
     /// <summary>Loads a scenario's runs in the base case and the given model variants.</summary>
-    /// <param name="others">The scenario's model variants.</param>
+    /// <param name="variantScenarios">The scenario's model variants.</param>
     /// <param name="plan">All runs of its file.</param>
     /// <param name="find">Returns a run's record, or null.</param>
     /// <param name="finished">The runs that this command finished.</param>
     /// <param name="asked">The keys of the requested runs; null for all.</param>
-    internal static OnRecord Of(Scenario scenario, IEnumerable<Scenario> others, IReadOnlyList<PlannedRun> plan,
+    internal static OnRecord LoadWithVariants(Scenario scenario, IEnumerable<Scenario> variantScenarios, IReadOnlyList<PlannedRun> plan,
         Func<PlannedRun, RunRecord?> find, IReadOnlyList<FinishedRun> finished, IReadOnlySet<RunKey>? asked)
     {
-        OnRecord[] variants = [.. others.Select(other => One(other, isWhole: false))];
-        return (One(scenario, isWhole: true).Weighted(variants) with
+        OnRecord[] variants = [.. variantScenarios.Select(other => LoadWithFailures(other, isWhole: false))];
+        return (LoadWithFailures(scenario, isWhole: true).AddExpectedDowntime(variants) with
         {
-            Others = [.. variants.Select(other => other.Weighted(variants))],
-        }).WithVariants(plan);
+            Others = [.. variants.Select(variant => variant.AddExpectedDowntime(variants))],
+        }).AddVariantDivergence(plan);
 
-        OnRecord One(Scenario which, bool isWhole) => Of(which, plan, find, isWhole) with
+        OnRecord LoadWithFailures(Scenario variant, bool isWhole) => Load(variant, plan, find, isWhole) with
         {
             Asked = asked,
-            Failures = [.. finished.Where(done => done.Failure is not null && done.Run.Scenario == which)
-                .OrderBy(done => done.Run.Spec.Seed).ThenBy(done => done.Run.Set.Name, StringComparer.Ordinal)],
+            Failures = [.. finished.Where(result => result.Failure is not null && result.Run.Scenario == variant)
+                .OrderBy(result => result.Run.Spec.Seed).ThenBy(result => result.Run.Set.Name, StringComparer.Ordinal)],
         };
     }
 
-    private static OnRecord Of(
+    private static OnRecord Load(
         Scenario scenario, IReadOnlyList<PlannedRun> plan, Func<PlannedRun, RunRecord?> find, bool isWhole)
     {
         PlannedRun[] planned = [.. plan.Where(run => run.Scenario == scenario)];
@@ -87,14 +87,14 @@ public sealed partial record OnRecord(
         }
 
         // Shard records lack per-view data. Drop it from all runs, so that no report is based on a subset.
-        if (found.Exists(one => one.Record.IsPacked))
-            found = [.. found.Select(one => (one.Run, one.Record.Compact()))];
-        EvaluationPlan decided = new(scenario, () => planned);
-        CompletedRun[] runs = new RunCompletion(decided).Complete(found);
+        if (found.Exists(pair => pair.Record.IsPacked))
+            found = [.. found.Select(pair => (pair.Run, pair.Record.Compact()))];
+        EvaluationPlan evaluationPlan = new(scenario, () => planned);
+        CompletedRun[] runs = new RunCompletion(evaluationPlan).Complete(found);
         return new OnRecord(scenario, planned.Length, [])
         {
             Completed = runs,
-            EvaluationPlan = decided,
+            EvaluationPlan = evaluationPlan,
             Find = find,
             Divergence = scenario is { Strata: null, OrderingArms: [] }
                 ? DivergenceEvaluation.Of(planned, runs)
@@ -103,42 +103,42 @@ public sealed partial record OnRecord(
     }
 
     /// <param name="variants">The runs of all model variants of the scenario.</param>
-    private OnRecord Weighted(OnRecord[] variants) => this with
+    private OnRecord AddExpectedDowntime(OnRecord[] variants) => this with
     {
         Completed = new RunCompletion(EvaluationPlan)
-            .AddExpectedDowntime(Completed, variants.SelectMany(there => there.Completed)),
+            .AddExpectedDowntime(Completed, variants.SelectMany(variant => variant.Completed)),
     };
 
     /// <summary>Whether a scenario's reports need per-view data.</summary>
     internal static bool ShowsViews(Scenario scenario) => scenario is { Map: null, Grid: null, Arms.Count: 0 };
 
     /// <summary>Restricts a study to some seeds and recomputes its divergence result.</summary>
-    internal OnRecord OfSeeds(Func<ulong, bool> isWanted)
+    internal OnRecord SelectSeeds(Func<ulong, bool> isWanted)
     {
         CompletedRun[] runs = [.. Completed.Where(run => isWanted(run.Run.Spec.Seed))];
         return this with
         {
             Completed = runs,
             Planned = Scenario.Sets.Count * Scenario.Seeds.Count(isWanted),
-            Failures = [.. Failures.Where(done => isWanted(done.Run.Spec.Seed))],
+            Failures = [.. Failures.Where(result => isWanted(result.Run.Spec.Seed))],
             Divergence = DivergenceEvaluation.Of([.. runs.Select(run => run.Run)], runs),
         };
     }
 
     /// <summary>Keeps only the runs and failures of the given parameter sets.</summary>
     /// <param name="plan">All runs of its file.</param>
-    internal OnRecord OfSets(IReadOnlyList<string> sets, IReadOnlyList<PlannedRun> plan)
+    internal OnRecord SelectSets(IReadOnlyList<string> sets, IReadOnlyList<PlannedRun> plan)
     {
         CompletedRun[] runs = [.. Completed.Where(run => IsWanted(run.Run))];
         return (this with
         {
             Whole = Whole ?? this,
             Completed = runs,
-            Failures = [.. Failures.Where(done => IsWanted(done.Run))],
-            Others = [.. Others.Select(other => other.OfSets(sets, plan))],
+            Failures = [.. Failures.Where(result => IsWanted(result.Run))],
+            Others = [.. Others.Select(variant => variant.SelectSets(sets, plan))],
             Divergence = Divergence is null ? null
                 : DivergenceEvaluation.Of([.. plan.Where(run => run.Scenario == Scenario)], runs),
-        }).WithVariants(plan);
+        }).AddVariantDivergence(plan);
 
         bool IsWanted(PlannedRun run) => sets.Contains(run.Set.Name);
     }
@@ -153,14 +153,14 @@ public sealed partial record OnRecord(
     /// Extends the divergence result with the runs of the variants under <c>conditions</c> and <c>challenge</c>.
     /// </summary>
     /// <param name="plan">All runs of its file.</param>
-    private OnRecord WithVariants(IReadOnlyList<PlannedRun> plan)
+    private OnRecord AddVariantDivergence(IReadOnlyList<PlannedRun> plan)
     {
         OnRecord[] all = [this, .. In([.. Scenario.Conditions, .. Scenario.Challenge])];
         return all.Length == 1 || Divergence is null ? this : this with
         {
             Divergence = DivergenceEvaluation.Of(
-                [.. all.SelectMany(one => plan.Where(run => run.Scenario == one.Scenario))],
-                [.. all.SelectMany(one => one.Completed)]),
+                [.. all.SelectMany(variant => plan.Where(run => run.Scenario == variant.Scenario))],
+                [.. all.SelectMany(variant => variant.Completed)]),
         };
     }
 
@@ -173,13 +173,13 @@ public sealed partial record OnRecord(
 
     /// <summary>The simulated sets that a simulated condition or variant does not reach.</summary>
     internal IEnumerable<CancelledOverride> Cancelled =>
-        (from there in Others.Prepend(this)
-         from one in there.Scenario.World is null ? [] : there.Scenario.Cancelled
-         where there.Completed.Any(run => run.Run.Set.Name == one.Set)
-         select one with
+        (from variant in Others.Prepend(this)
+         from cancelled in variant.Scenario.World is null ? [] : variant.Scenario.Cancelled
+         where variant.Completed.Any(run => run.Run.Set.Name == cancelled.Set)
+         select cancelled with
          {
              IsRanked = Scenario.Conditions.Concat(Scenario.Origin.Parts.Select(part => part.Text))
-                 .Contains(one.Variant),
+                 .Contains(cancelled.Variant),
          }).Distinct();
 
     /// <summary>Reads a run's whole record again.</summary>
@@ -189,14 +189,14 @@ public sealed partial record OnRecord(
     internal IReadOnlyList<FinishedRun> Failures { get; init; } = [];
 
     /// <summary>The sets with a run in which more nodes were faulty than the protocol tolerates.</summary>
-    internal IReadOnlyList<string> Violated => [.. Failures.Where(done => done.Failure!.IsResult)
-        .Select(done => done.Run.Set.Name).Distinct()];
+    internal IReadOnlyList<string> Violated => [.. Failures.Where(result => result.Failure!.IsResult)
+        .Select(result => result.Run.Set.Name).Distinct()];
 
     /// <summary>The runs that this command requested; null for all.</summary>
     public IReadOnlySet<RunKey>? Asked { get; init; }
 
     /// <summary>Only the requested runs, so that other cached runs cannot affect the exit code.</summary>
-    public OnRecord OfAsked => Asked is null ? this : Only(Asked.Contains);
+    public OnRecord OfAsked => Asked is null ? this : SelectRuns(Asked.Contains);
 
     /// <summary>The runs from which these were selected; null if they are all.</summary>
     private OnRecord? Whole { get; init; }
@@ -204,15 +204,15 @@ public sealed partial record OnRecord(
     /// <summary>The same runs with those of a reference set, even if the selection left that out.</summary>
     internal OnRecord WithReference(string set)
     {
-        HashSet<RunKey> own = [.. Completed.Select(run => run.Run.Key), .. Failures.Select(done => done.Run.Key)];
-        return Whole?.Only(run => own.Contains(run) || run.Set == set) ?? this;
+        HashSet<RunKey> own = [.. Completed.Select(run => run.Run.Key), .. Failures.Select(result => result.Run.Key)];
+        return Whole?.SelectRuns(run => own.Contains(run) || run.Set == set) ?? this;
     }
 
-    private OnRecord Only(Func<RunKey, bool> isWanted) => this with
+    private OnRecord SelectRuns(Func<RunKey, bool> isWanted) => this with
     {
         Whole = Whole ?? this,
         Completed = [.. Completed.Where(run => isWanted(run.Run.Key))],
-        Failures = [.. Failures.Where(done => isWanted(done.Run.Key))],
+        Failures = [.. Failures.Where(result => isWanted(result.Run.Key))],
     };
 
     /// <summary>The comparable runs, as bounds judge them.</summary>
@@ -220,7 +220,7 @@ public sealed partial record OnRecord(
 
     internal RunsThere AsRuns(Measurement[] measured) => new(Condition, measured)
     {
-        Violations = [.. Failures.Where(done => done.Failure!.IsResult).Select(done => done.Run.Key)],
+        Violations = [.. Failures.Where(result => result.Failure!.IsResult).Select(result => result.Run.Key)],
     };
 
     /// <summary>The metrics named in the scenario's expectations.</summary>
@@ -237,11 +237,11 @@ public sealed partial record OnRecord(
     /// downtime.
     /// </summary>
     internal IEnumerable<Measurement> RunsWithChance =>
-        In([.. Scenario.Chances.VariantsUnder(Scenario.World)]).SelectMany(there => there.Measured);
+        In([.. Scenario.Chances.VariantsUnder(Scenario.World)]).SelectMany(variant => variant.Measured);
 
     /// <summary>The measurements of the base case and all variants, by set.</summary>
-    internal IEnumerable<ScopedRuns> Samples => Others.Prepend(this).SelectMany((there, i) => ScopedRuns.Of(
-        there.Measured, i == 0 ? null : there.Scenario.World));
+    internal IEnumerable<ScopedRuns> Samples => Others.Prepend(this).SelectMany((variant, i) => ScopedRuns.Of(
+        variant.Measured, i == 0 ? null : variant.Scenario.World));
 
     /// <summary>The measurements for paired comparisons. A run's values are dropped if it ended before a fault that
     /// another set reached with the same seed, because the pair is not comparable.</summary>
@@ -267,7 +267,7 @@ public sealed partial record OnRecord(
     }
 
     internal IEnumerable<OnRecord> In(IReadOnlyList<string> variants) =>
-        Others.Where(other => variants.Contains(other.Scenario.World));
+        Others.Where(variant => variants.Contains(variant.Scenario.World));
 
     private string LengthNote(string[] extremes)
     {

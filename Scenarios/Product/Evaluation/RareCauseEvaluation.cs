@@ -20,14 +20,14 @@ internal static class RareCauseEvaluation
         if (on.Scenario.Strata is not { Cause: var cause } strata) return frame;
         (Stratum? Stratum, NodeRange? Lost, OnRecord Runs)[] parts =
         [
-            .. strata.All.Select(one => (one.Stratum, one.LostNodes, on.OfSeeds(seed =>
+            .. strata.All.Select(one => (one.Stratum, one.LostNodes, on.SelectSeeds(seed =>
                 strata.Of(seed) == one.Stratum && strata.LostNodes.GetValueOrDefault(seed) == one.LostNodes))),
         ];
         StratumSample[] samples = [.. parts.Where(part => part.Runs.Divergence is not null).Select(part =>
             new StratumSample(part.Stratum, part.Runs.Divergence!, [.. part.Runs.Completed.Select(run => run.Run.Key)])
             { LostNodes = part.Lost })];
         DivergenceResult? ordinary =
-            strata.Ordinary.Count == 0 ? null : on.OfSeeds(strata.Ordinary.Contains).Divergence;
+            strata.Ordinary.Count == 0 ? null : on.SelectSeeds(strata.Ordinary.Contains).Divergence;
         RareCauseResult? risks = samples.Length == 0 ? null
             : strata.Screening is { } screening ? RareCauseResult.Of(screening, samples, ordinary)
             : RareCauseResult.Of(cause.Event, cause.Role, strata.Probability, samples);

@@ -97,7 +97,7 @@ internal sealed class SameRuns
             if (!ResolvedScenario.OfAnySeed(first.EffectiveScenario).IsDrawn) return "";
             Func<ulong, PlannedRun> plan = Plan.BySeed(Scenario, first.Set, isWatched: false);
             // A rare candidate, or a small chance, may decide nothing in any of these seeds.
-            return RunId.Asked(Plan.OfAnySeed(Scenario, first.Set), Scenario.WarmupViews)
+            return RunId.Asked(Plan.CreateSpecForAnySeed(Scenario, first.Set), Scenario.WarmupViews)
                 + string.Join(' ', first.EffectiveScenario.Upgrade?.Initial.Select(one => one.ChancePerMillion) ?? [])
                 + string.Concat(Enumerable.Range(1, Probes).Select(i => plan(uint.MaxValue - (ulong)i).Asked));
         }

@@ -89,7 +89,8 @@ internal static class VariantEvaluation
     private static ScenarioOutcome Assumed(OnRecord on, IReadOnlyList<VariedAnswer> challenged, StudyKind kind)
     {
         JudgedStudy judged = on.Judged;
-        ScenarioOutcome outcome = Evaluation.OfSets(on, (judged with { Challenged = challenged }).WithDefaultMetric());
+        ScenarioOutcome outcome =
+            Evaluation.EvaluateSets(on, (judged with { Challenged = challenged }).WithDefaultMetric());
         return outcome with
         {
             Judged = judged,

@@ -13,7 +13,7 @@ internal static class ReportFiles
     /// The reports that count process starts. The counts depend on run length, so these reports are omitted under time
     /// compression.
     /// </summary>
-    private static readonly string[] OfStarts = ["grid.md", "grid.csv", "divergence.csv"];
+    private static readonly string[] StartReports = ["grid.md", "grid.csv", "divergence.csv"];
 
     /// <summary>
     /// The reports that assume a random sample of seeds. A <c>rare-cause</c> study selects its seeds, so it deletes
@@ -21,14 +21,14 @@ internal static class ReportFiles
     /// </summary>
     private static readonly string[] Unweighted =
     [
-        .. OfStarts, "scoreboard.csv", "divergence-rates.csv", ImpactCsv.File, DivergenceRatesCsv.GroupsFile,
+        .. StartReports, "scoreboard.csv", "divergence-rates.csv", ImpactCsv.File, DivergenceRatesCsv.GroupsFile,
         ArmsCsv.File,
     ];
 
     public static IReadOnlyList<Action<ScenarioOutcome, ReportFolder>> All { get; } =
-        [Json, Markdown, Csv, FigureFiles.Write];
+        [WriteJson, WriteMarkdown, WriteCsv, FigureFiles.Write];
 
-    public static void Json(ScenarioOutcome outcome, ReportFolder reports)
+    public static void WriteJson(ScenarioOutcome outcome, ReportFolder reports)
     {
         // The JSON writer composes any Answer that needs no story.
         ScenarioResult result = outcome.Result;
@@ -36,122 +36,122 @@ internal static class ReportFiles
         reports.Bytes("result.json", Encoding.UTF8.GetBytes(ResultJson.Of(file)));
     }
 
-    public static void Markdown(ScenarioOutcome outcome, ReportFolder reports)
+    public static void WriteMarkdown(ScenarioOutcome outcome, ReportFolder reports)
     {
         ComparedInputs.DeleteStale(outcome, reports);
-        string head = outcome.Tables is null ? HeadOf(outcome.Result, outcome) + ComparedInputs.Mark(outcome) : "";
+        string head = outcome.Tables is null ? FormatHead(outcome.Result, outcome) + ComparedInputs.Mark(outcome) : "";
         // Without runs, overwrite any earlier report with just the summary statement.
         if (outcome.Runs.Count == 0 && outcome.Tables is null)
         {
-            reports.Text(outcome.ReportFile, text => text.Write(head));
+            reports.Text(outcome.ReportFile, writer => writer.Write(head));
             return;
         }
 
         if (outcome.Report is not ReportKind.Grid)
-            reports.Page(outcome.ReportFile, head, outcome.Tables ?? TablesOf(outcome));
+            reports.Page(outcome.ReportFile, head, outcome.Tables ?? CreateTables(outcome));
         if (outcome.IsOfVariants || outcome.Report is ReportKind.Divergence) return;
         if (outcome.Grid is { } grid && reports.Compression is null)
             reports.Page("grid.md", head, outcome.Tables ?? [.. GridTables.Of(grid).Select(outcome.On!.WithLength)]);
         reports.Results = [outcome.Result];
-        Conditions(outcome.Costs, outcome.Judged?.Shortlist, reports);
-        SummaryTable[] starts = StartsOf(outcome, reports) is { } table ? [table] : [];
+        WriteConditions(outcome.Costs, outcome.Judged?.Shortlist, reports);
+        SummaryTable[] starts = CreateStartsTable(outcome, reports) is { } table ? [table] : [];
         if (outcome.Rates.Result is { Divergence: { } rates } result)
-            reports.Page("divergence.md", HeadOf(result, outcome), [.. DivergenceTable.Details(rates),
+            reports.Page("divergence.md", FormatHead(result, outcome), [.. DivergenceTable.Details(rates),
                 .. outcome.On!.IsStudy ? [] : starts.Select(DivergenceTable.OfStarts)]);
         else if (starts.Length > 0) reports.Page("divergence.md", starts);
     }
 
     /// <summary>Writes conditions.md and conditions.csv, if there are conditions or limits.</summary>
-    public static void Conditions(IReadOnlyList<CostStudy> costs, Shortlist? shortlist, ReportFolder reports)
+    public static void WriteConditions(IReadOnlyList<CostStudy> costs, Shortlist? shortlist, ReportFolder reports)
     {
         if (costs.Count == 0) return;
         reports.Page("conditions.md", [.. costs.Select(cost => CostTable.Of(cost, shortlist, isShort: false))]);
-        reports.Text("conditions.csv", text => CostTable.WriteCsv(text, costs));
+        reports.Text("conditions.csv", writer => CostTable.WriteCsv(writer, costs));
     }
 
     /// <summary>Writes the tables that every kind of outcome has, if it has rows for them.</summary>
-    public static void TidyTables(ScenarioOutcome outcome, ReportFolder reports)
+    public static void WriteTidyTables(ScenarioOutcome outcome, ReportFolder reports)
     {
         reports.Results = [outcome.Result];
         IReadOnlyList<RunRow> rows = RunRows.Of(outcome);
-        if (rows.Count > 0) reports.Text(AllRunsCsv.File, text => AllRunsCsv.Write(text, rows));
+        if (rows.Count > 0) reports.Text(AllRunsCsv.File, writer => AllRunsCsv.Write(writer, rows));
         else reports.Delete(AllRunsCsv.File);
         if (EstimatesCsv.HasRows(outcome.Result))
-            reports.Text(EstimatesCsv.File, text => EstimatesCsv.Write(text, outcome.Result, rows));
+            reports.Text(EstimatesCsv.File, writer => EstimatesCsv.Write(writer, outcome.Result, rows));
         else reports.Delete(EstimatesCsv.File);
         if (LatencyStagesCsv.Rows(outcome.Result).Any())
-            reports.Text(LatencyStagesCsv.File, text => LatencyStagesCsv.Write(text, outcome.Result));
+            reports.Text(LatencyStagesCsv.File, writer => LatencyStagesCsv.Write(writer, outcome.Result));
         else reports.Delete(LatencyStagesCsv.File);
     }
 
-    public static void Csv(ScenarioOutcome outcome, ReportFolder reports)
+    public static void WriteCsv(ScenarioOutcome outcome, ReportFolder reports)
     {
         (CsvFiles files, IReadOnlyList<Measurement> runs) = (reports.Csv, outcome.Runs);
-        TidyTables(outcome, reports);
+        WriteTidyTables(outcome, reports);
         if (outcome.Sensitivity is { } varied)
-            reports.Text("sensitivity.csv", text => SensitivityCsv.Write(text, varied));
+            reports.Text("sensitivity.csv", writer => SensitivityCsv.Write(writer, varied));
         if (outcome.Robustness is { } tested)
-            reports.Text("robustness.csv", text => RobustnessTable.WriteCsv(text, tested));
+            reports.Text("robustness.csv", writer => RobustnessTable.WriteCsv(writer, tested));
         if (runs.Count == 0 || outcome.IsOfVariants) return;
         // Include the runs of conditions that have a probability, so that readers can recompute the expected downtime.
         if (outcome.HasRunsFile)
-            reports.Text("runs.csv", text => files.Runs(text, [.. runs, .. outcome.On?.RunsWithChance ?? []]));
+            reports.Text("runs.csv", writer => files.Runs(writer, [.. runs, .. outcome.On?.RunsWithChance ?? []]));
         if (outcome.Result.HaltRisk?.Estimated is [_, ..])
-            reports.Text(HaltRiskSweep.File, text => HaltRiskSweep.Write(text, outcome.Result));
+            reports.Text(HaltRiskSweep.File, writer => HaltRiskSweep.Write(writer, outcome.Result));
         else reports.Delete(HaltRiskSweep.File);
         if (outcome.Result.RareCause is { } risks)
         {
-            reports.Text(RareCauseCsv.RisksFile, text => RareCauseCsv.WriteRisks(text, risks));
-            reports.Text(RareCauseCsv.RunsFile, text => RareCauseCsv.WriteRuns(text, risks));
-            reports.Text("divergence-cases.csv", text => RareCauseCsv.WriteCases(text, risks));
+            reports.Text(RareCauseCsv.RisksFile, writer => RareCauseCsv.WriteRisks(writer, risks));
+            reports.Text(RareCauseCsv.RunsFile, writer => RareCauseCsv.WriteRuns(writer, risks));
+            reports.Text("divergence-cases.csv", writer => RareCauseCsv.WriteCases(writer, risks));
             reports.Delete(Unweighted);
             return;
         }
 
-        reports.Delete([RareCauseCsv.RisksFile, RareCauseCsv.RunsFile, .. reports.Compression is null ? [] : OfStarts]);
-        if (outcome.Report is ReportKind.Summary) reports.Text("views.csv", text => files.Views(text, runs));
+        reports.Delete([RareCauseCsv.RisksFile, RareCauseCsv.RunsFile, .. reports.Compression is null ? [] : StartReports]);
+        if (outcome.Report is ReportKind.Summary) reports.Text("views.csv", writer => files.Views(writer, runs));
         // Also write compare.csv for another build's runs, because the 'compare' command cannot read those runs.
         // Its verdicts are against one baseline, which a curve lacks.
         if (outcome is ({ Report: ReportKind.Compare } or { On: null, Tables: null, Result.Sets.Count: > 1 })
             and { Judged: { } judged, Result.Curve: not { IsRanked: false } })
-            reports.Text("compare.csv", text => files.Compare(text, judged, runs));
-        if (outcome.Result.Arms.Count > 0) reports.Text(ArmsCsv.File, text => ArmsCsv.Write(text, outcome.Result));
+            reports.Text("compare.csv", writer => files.Compare(writer, judged, runs));
+        if (outcome.Result.Arms.Count > 0) reports.Text(ArmsCsv.File, writer => ArmsCsv.Write(writer, outcome.Result));
         if (outcome.Result.Limitations is not null)
-            reports.Text(OrderingsCsv.File, text => OrderingsCsv.Write(text, outcome.Result));
-        if (outcome.Map is { } map) reports.Text("map.csv", text => files.Map(text, map));
+            reports.Text(OrderingsCsv.File, writer => OrderingsCsv.Write(writer, outcome.Result));
+        if (outcome.Map is { } map) reports.Text("map.csv", writer => files.Map(writer, map));
         if (outcome.Grid is { } grid)
         {
-            reports.Text("scoreboard.csv", text => files.Scores(text, grid));
-            if (reports.Compression is null) reports.Text("grid.csv", text => files.Cells(text, grid));
+            reports.Text("scoreboard.csv", writer => files.Scores(writer, grid));
+            if (reports.Compression is null) reports.Text("grid.csv", writer => files.Cells(writer, grid));
         }
 
-        if (StartsOf(outcome, reports) is not null)
-            reports.Text("divergence.csv", text => files.Divergence(text, outcome.Rates.Runs));
+        if (CreateStartsTable(outcome, reports) is not null)
+            reports.Text("divergence.csv", writer => files.Divergence(writer, outcome.Rates.Runs));
         if (ImpactCsv.HasRows(outcome.Result))
-            reports.Text(ImpactCsv.File, text => ImpactCsv.Write(text, outcome.Result));
+            reports.Text(ImpactCsv.File, writer => ImpactCsv.Write(writer, outcome.Result));
         else reports.Delete(ImpactCsv.File);
         if (outcome.Rates.Result?.Divergence is not { } rates) return;
-        reports.Text("divergence-cases.csv", text => DivergenceCasesCsv.Write(text, rates));
-        reports.Text("divergence-rates.csv", text => DivergenceRatesCsv.Write(text, rates));
-        reports.Text(DivergenceRatesCsv.GroupsFile, text => DivergenceRatesCsv.WriteGroups(text, rates));
+        reports.Text("divergence-cases.csv", writer => DivergenceCasesCsv.Write(writer, rates));
+        reports.Text("divergence-rates.csv", writer => DivergenceRatesCsv.Write(writer, rates));
+        reports.Text(DivergenceRatesCsv.GroupsFile, writer => DivergenceRatesCsv.WriteGroups(writer, rates));
     }
 
     /// <summary>The table of all metrics that some set measured.</summary>
-    public static SummaryTable TableOf(JudgedStudy judged) =>
+    public static SummaryTable CreateMetricTable(JudgedStudy judged) =>
         judged.Study.Sets.Count == 1 || judged.Committees.Count > 0 ? SummaryTable.Of(judged.Study)
-        : CompareTable.Of(judged, Listed(judged).Contains);
+        : CompareTable.Of(judged, ListMetrics(judged).Contains);
 
-    public static HashSet<MetricDefinition> Listed(JudgedStudy judged) =>
+    public static HashSet<MetricDefinition> ListMetrics(JudgedStudy judged) =>
         [.. judged.Study.Metrics.Where(SummaryTable.IsListed).Select(comparison => comparison.Metric),
-            .. judged.Metrics.Select(one => one.Metric).Where(metric => RunPeriods.Has(metric.Name))];
+            .. judged.Metrics.Select(entry => entry.Metric).Where(metric => RunPeriods.Has(metric.Name))];
 
-    private static string HeadOf(ScenarioResult result, ScenarioOutcome outcome) => StatementWriter.Markdown(
+    private static string FormatHead(ScenarioResult result, ScenarioOutcome outcome) => StatementWriter.Markdown(
         ResultText.Of(result, new AnswerContext { Story = result.Runs == 1 ? outcome.Story : null }));
 
-    private static SummaryTable? StartsOf(ScenarioOutcome outcome, ReportFolder reports) =>
+    private static SummaryTable? CreateStartsTable(ScenarioOutcome outcome, ReportFolder reports) =>
         reports.Compression is null && outcome.Result.Limitations is null ? RatesTable.Of(outcome.Rates.Runs) : null;
 
-    private static SummaryTable[] TablesOf(ScenarioOutcome outcome) => outcome.Result.Subject switch
+    private static SummaryTable[] CreateTables(ScenarioOutcome outcome) => outcome.Result.Subject switch
     {
         AnswerSubject.Map => [outcome.On!.WithLength(MapTable.Of(outcome.Map!))],
         AnswerSubject.Sensitivity =>
@@ -165,6 +165,6 @@ internal static class ReportFiles
             RobustnessTable.OfWorlds(outcome.Robustness!),
         ],
         _ when outcome.Result.Curve is not null => [outcome.On!.WithLength(SummaryTable.Of(outcome.Judged!.Study))],
-        _ => outcome.Judged is { } judged ? [outcome.On!.WithLength(TableOf(judged))] : [],
+        _ => outcome.Judged is { } judged ? [outcome.On!.WithLength(CreateMetricTable(judged))] : [],
     };
 }

@@ -26,16 +26,16 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
         Statement statement = ResultText.Of(outcome.Result, Context with { Story = outcome.Story });
         Print(outcome.Result, outcome.Shown is null ? statement : statement with { Tables = [] });
         if (outcome.Example is { } example) examples[outcome.Result.Scenario] = example;
-        if (outcome is { Shown: { } isShown, Judged: { } judged, On: { } on })
+        if (outcome is { Shown: { } isShown, Judged: { } judged, On: { } runs })
         {
             foreach (CostStudy cost in outcome.Costs) Show(CostTable.Of(cost, judged.Shortlist, isShort: true));
             if (outcome.Result.Curve is { Levels: [] })
-                Show(on.WithLength(SummaryTable.Of(judged.Study with
+                Show(runs.WithLength(SummaryTable.Of(judged.Study with
                 {
-                    Metrics = [.. judged.Study.Metrics.Where(one => isShown(one.Metric))],
+                    Metrics = [.. judged.Study.Metrics.Where(comparison => isShown(comparison.Metric))],
                 })));
-            foreach (JudgedStudy own in outcome.Result.Curve?.Levels.Select(level => level.Judged) ?? [judged])
-                Show(on.WithLength(StackedTable.Of(own, isShown)), on.WithLength(CompareTable.Of(own, isShown)));
+            foreach (JudgedStudy study in outcome.Result.Curve?.Levels.Select(level => level.Judged) ?? [judged])
+                Show(runs.WithLength(StackedTable.Of(study, isShown)), runs.WithLength(CompareTable.Of(study, isShown)));
             output.Write("\n");
         }
 
@@ -43,11 +43,11 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
     }
 
     /// <summary>Prints the scenario's question and problems, for a command that prints its own conclusion.</summary>
-    public Statement Head(ScenarioResult frame)
+    public Statement Head(ScenarioResult result)
     {
-        frame = frame with { Problems = [.. frame.Problems.Where(one => one.Kind != ProblemKind.ExpectationMissed)] };
-        Statement statement = ResultText.Of(frame with { Expectations = [], Bounds = [] }, Context);
-        Print(frame, statement);
+        result = result with { Problems = [.. result.Problems.Where(problem => problem.Kind != ProblemKind.ExpectationMissed)] };
+        Statement statement = ResultText.Of(result with { Expectations = [], Bounds = [] }, Context);
+        Print(result, statement);
         return statement;
     }
 

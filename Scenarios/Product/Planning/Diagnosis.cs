@@ -131,7 +131,7 @@ internal sealed class Diagnosis(Closure files)
         {
             try
             {
-                Plan.Sample(ScenarioFile.Of(files, format, draft.Scenario, draft.Unchecked));
+                Plan.Sample(ScenarioFile.ParseDraft(files, format, draft.Scenario, draft.Unchecked));
                 break;
             }
             catch (ScenarioException error)

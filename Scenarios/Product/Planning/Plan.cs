@@ -56,7 +56,7 @@ public sealed record PlannedRun(Scenario Scenario, ParameterSet Set, RunSpec Spe
     /// <summary>Whether the epoch is meant to keep its target. That holds even for a set that disables cruise control,
     /// unless its profile does too.</summary>
     internal bool HasSchedule => Scenario.ProfileHasSchedule
-        || Spec.ImageParameters.Append(Spec.Parameters).Any(one => one.CruiseControl.Enabled)
+        || Spec.ImageParameters.Append(Spec.Parameters).Any(parameters => parameters.CruiseControl.Enabled)
         || Spec.LiveValuesOf(LiveSetting.CruiseEnabled).Contains(1);
 
     /// <summary>Identifies the run in reports.</summary>
@@ -78,7 +78,7 @@ public static class Plan
     public static IReadOnlyList<PlannedRun> Of(ScenarioFile file, bool isWatched = true)
     {
         RunLimits.RefusePlan(file);
-        return Of(file, isWatched, scenario => scenario.Seeds);
+        return ExpandWithDiagnosis(file, isWatched, scenario => scenario.Seeds);
     }
 
     /// <summary>
@@ -91,10 +91,10 @@ public static class Plan
     public static IReadOnlyList<PlannedRun> Sample(ScenarioFile file, ulong? seed = null, bool isWatched = true)
     {
         if (RunLimits.Checked(file) <= SampleSize) return Of(file, isWatched);
-        int each = Math.Max(2, SampleSize / file.Scenarios.Sum(scenario => scenario.Sets.Count));
-        IReadOnlyList<PlannedRun> sample = Of(file, isWatched, scenario =>
+        int seedsPerSet = Math.Max(2, SampleSize / file.Scenarios.Sum(scenario => scenario.Sets.Count));
+        IReadOnlyList<PlannedRun> sample = ExpandWithDiagnosis(file, isWatched, scenario =>
         [
-            .. scenario.Seeds.Take(each - 1).Concat(scenario.Seeds.Where(one => one == seed)).Append(scenario.Seeds[^1])
+            .. scenario.Seeds.Take(seedsPerSet - 1).Concat(scenario.Seeds.Where(listed => listed == seed)).Append(scenario.Seeds[^1])
                 .Distinct(),
         ]);
         return seed is not null ? sample :
@@ -109,36 +109,36 @@ public static class Plan
     internal static Func<ulong, PlannedRun> BySeed(Scenario scenario, ParameterSet set, bool isWatched)
     {
         Scenario effective = scenario.In(set);
-        ResolvedScenario any = ResolvedScenario.OfAnySeed(effective);
-        return seed => new PlannedRun(scenario, set, SpecOf(effective, set, seed, Under(any, seed)), isWatched);
+        ResolvedScenario unseeded = ResolvedScenario.OfAnySeed(effective);
+        return seed => new PlannedRun(scenario, set, CreateSpec(effective, set, seed, ResolveForSeed(unseeded, seed)), isWatched);
     }
 
     /// <summary>A set's run with all candidates of its random selectors. It is for inspection, not for simulation.
     /// </summary>
-    internal static RunSpec OfAnySeed(Scenario scenario, ParameterSet set)
+    internal static RunSpec CreateSpecForAnySeed(Scenario scenario, ParameterSet set)
     {
         Scenario effective = scenario.In(set);
-        return SpecOf(effective, set, scenario.Seeds[0], ResolvedScenario.OfAnySeed(effective));
+        return CreateSpec(effective, set, scenario.Seeds[0], ResolvedScenario.OfAnySeed(effective));
     }
 
     /// <summary>Each set's run with the scenario's first seed.</summary>
     internal static PlannedRun[] OnePerSet(Scenario scenario) =>
         [.. scenario.Sets.Select(set => BySeed(scenario, set, isWatched: true)(scenario.Seeds[0]))];
 
-    private static List<PlannedRun> Of(ScenarioFile file, bool isWatched, Func<Scenario, IReadOnlyList<ulong>> seedsOf)
+    private static List<PlannedRun> ExpandWithDiagnosis(ScenarioFile file, bool isWatched, Func<Scenario, IReadOnlyList<ulong>> seedsOf)
     {
         try
         {
-            return RunsOf(file, isWatched, seedsOf);
+            return Expand(file, isWatched, seedsOf);
         }
-        catch (ScenarioException first)
+        catch (ScenarioException error)
         {
-            Diagnosis.Offer(first, file.Files);
+            Diagnosis.Offer(error, file.Files);
             throw;
         }
     }
 
-    private static List<PlannedRun> RunsOf(
+    private static List<PlannedRun> Expand(
         ScenarioFile file, bool isWatched, Func<Scenario, IReadOnlyList<ulong>> seedsOf)
     {
         List<PlannedRun> runs = [];
@@ -151,11 +151,11 @@ public static class Plan
             foreach (ParameterSet set in scenario.Sets)
             {
                 Scenario effective = scenario.In(set);
-                if (!ReferenceEquals(effective, previous)) bySeed = Meet(effective, seeds);
+                if (!ReferenceEquals(effective, previous)) bySeed = ResolveSelectors(effective, seeds);
                 previous = effective;
                 for (int i = 0; i < seeds.Count; i++)
                 {
-                    RunSpec spec = SpecOf(effective, set, seeds[i], bySeed[i]);
+                    RunSpec spec = CreateSpec(effective, set, seeds[i], bySeed[i]);
                     runs.Add(new PlannedRun(scenario, set, spec, isWatched));
                 }
             }
@@ -169,16 +169,16 @@ public static class Plan
     }
 
     /// <summary>Resolves the scenario's node selectors for each seed.</summary>
-    private static List<ResolvedScenario> Meet(Scenario effective, IReadOnlyList<ulong> seeds)
+    private static List<ResolvedScenario> ResolveSelectors(Scenario effective, IReadOnlyList<ulong> seeds)
     {
-        ResolvedScenario any = ResolvedScenario.OfAnySeed(effective);
-        return [.. seeds.Select(seed => Under(any, seed))];
+        ResolvedScenario unseeded = ResolvedScenario.OfAnySeed(effective);
+        return [.. seeds.Select(seed => ResolveForSeed(unseeded, seed))];
     }
 
-    private static ResolvedScenario Under(ResolvedScenario any, ulong seed) =>
-        any.IsDrawn ? ResolvedScenario.Under(any.Scenario, seed) : any;
+    private static ResolvedScenario ResolveForSeed(ResolvedScenario unseeded, ulong seed) =>
+        unseeded.IsDrawn ? ResolvedScenario.Under(unseeded.Scenario, seed) : unseeded;
 
-    internal static RunSpec SpecOf(Scenario scenario, ParameterSet set, ulong seed, ResolvedScenario resolved) => new()
+    internal static RunSpec CreateSpec(Scenario scenario, ParameterSet set, ulong seed, ResolvedScenario resolved) => new()
     {
         Seed = seed,
         Nodes = resolved.Nodes,
@@ -240,19 +240,19 @@ public sealed record Selection(string? Scenario, string? Set, ulong? Seed)
     /// <exception cref="ScenarioException">Nothing matches.</exception>
     public IReadOnlyList<PlannedRun> Of(IReadOnlyList<PlannedRun> runs)
     {
-        IReadOnlyList<PlannedRun> left = Scenario is null
+        IReadOnlyList<PlannedRun> matching = Scenario is null
             ? [.. runs.Where(run => run.Scenario.World is null)]
             : Keep(runs, "--scenario", Scenario, run => run.Scenario.Name);
-        left = Keep(Tagged(left), "--set", Set, run => run.Scenario.Arms.FirstOrDefault(arm =>
+        matching = Keep(KeepTagged(matching), "--set", Set, run => run.Scenario.Arms.FirstOrDefault(arm =>
             arm.Set == run.Set.Name && arm.Set != Set)
             ?.Label ?? run.Set.Name);
         if (FirstSeeds is { } most)
-            left = [.. left.Where(run => run.Scenario.Seeds.Take(most).Contains(run.Spec.Seed))];
+            matching = [.. matching.Where(run => run.Scenario.Seeds.Take(most).Contains(run.Spec.Seed))];
         string? seed = Seed?.ToString(CultureInfo.InvariantCulture);
-        return Keep(left, "--seed", seed, run => run.Spec.Seed.ToString(CultureInfo.InvariantCulture));
+        return Keep(matching, "--seed", seed, run => run.Spec.Seed.ToString(CultureInfo.InvariantCulture));
     }
 
-    private IReadOnlyList<PlannedRun> Tagged(IReadOnlyList<PlannedRun> runs)
+    private IReadOnlyList<PlannedRun> KeepTagged(IReadOnlyList<PlannedRun> runs)
     {
         if (Tag is null) return runs;
         if (runs.Where(run => IsTagged(run.Scenario)).ToArray() is [_, ..] kept) return kept;

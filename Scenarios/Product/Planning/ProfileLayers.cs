@@ -6,31 +6,31 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Merges a profile with a scenario's overrides.</summary>
-/// <param name="own">The overrides in ascending precedence: the scenario's keys and its variant's changes.</param>
-internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, IReadOnlyList<YamlMapping> own)
+/// <param name="overrides">The overrides in ascending precedence: the scenario's keys and its variant's changes.</param>
+internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, IReadOnlyList<YamlMapping> overrides)
 {
     /// <summary>The conditions and model variants among the layers, the lowest first.</summary>
     public IReadOnlyList<OtherWorld> Variants { get; init; } = [];
 
     public T Read<T>(Shape<T> shape, Field field, params IReadOnlyList<YamlNode?> top) => Layers.Read(
-        shape, scenario.At, [profile.World.Find(field.Key), .. Own(field), .. top]);
+        shape, scenario.At, [profile.World.Find(field.Key), .. OverridesOf(field), .. top]);
 
     /// <summary>The values that a set inherits, as the keys of a set.</summary>
     public YamlMapping Inherited => field ??= Overrides.Merged(profile.Calibrations
-        .Select(one => Yaml.Mapping((WorldFormat.Processing.Key, one.Layer))).Prepend(profile.World)
+        .Select(calibration => Yaml.Mapping((WorldFormat.Processing.Key, calibration.Layer))).Prepend(profile.World)
         .Append(new Values(scenario.Source ?? Yaml.Mapping()).Only(
             [OverrideLayer.Faults, OverrideLayer.Liars, OverrideLayer.Outages, OverrideLayer.Upgrade]))
-        .Concat(own).Select(Overrides.AsSet))
+        .Concat(overrides).Select(Overrides.AsSet))
         .With(SetConfigFormat.Name, scenario.Source?.Find(SetConfigFormat.Name));
 
     /// <summary>The position of the last override of a field, or of the scenario if there is none.</summary>
     public Place PlaceOf(Field field) =>
-        Own(field).OfType<YamlNode>().LastOrDefault() is { At: var own } ? own : scenario.At;
+        OverridesOf(field).OfType<YamlNode>().LastOrDefault() is { At: var place } ? place : scenario.At;
 
     /// <summary>Processing times: the profile's, overridden by its calibrations and then by the scenario.</summary>
-    public ProcessingSpec Processing(params IReadOnlyList<YamlNode?> over) => Layers.Read(
+    public ProcessingSpec Processing(params IReadOnlyList<YamlNode?> top) => Layers.Read(
         ProcessingFormat.Section, scenario.At, [profile.World.Find(WorldFormat.Processing.Key),
-            .. profile.Calibrations.Select(c => c.Layer), .. Own(WorldFormat.Processing), .. over]);
+            .. profile.Calibrations.Select(calibration => calibration.Layer), .. OverridesOf(WorldFormat.Processing), .. top]);
 
     /// <summary>
     /// The pipeline, if the profile or scenario has one. A consensus-only network ignores the profile's pipeline,
@@ -38,24 +38,24 @@ internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, I
     /// </summary>
     public WrittenPipeline? PipelineFor(IEnumerable<NodeSpec> nodes, bool isNeeded) =>
         !isNeeded && nodes.All(node => node.Role == Role.Consensus)
-        && own.SkipWhile(layer => !ReferenceEquals(layer, scenario.World))
+        && overrides.SkipWhile(layer => !ReferenceEquals(layer, scenario.World))
             .All(layer => layer.Find(WorldFormat.Pipeline.Key) is null)
             ? null
-            : IfAny(PipelineFormat.Section, WorldFormat.Pipeline, []);
+            : ReadIfWritten(PipelineFormat.Section, WorldFormat.Pipeline, []);
 
     /// <summary>The <c>protocol</c> section, if the scenario or an override has one. The profile only supplies
     /// defaults.</summary>
-    public WrittenProtocol? Protocol(params IReadOnlyList<YamlNode?> over) =>
-        Own(WorldFormat.Protocol).Concat(over).All(layer => layer is null)
+    public WrittenProtocol? Protocol(params IReadOnlyList<YamlNode?> top) =>
+        OverridesOf(WorldFormat.Protocol).Concat(top).All(layer => layer is null)
             ? null
-            : Read(ProtocolFormat.Section, WorldFormat.Protocol, over);
+            : Read(ProtocolFormat.Section, WorldFormat.Protocol, top);
 
     /// <summary>The <c>upgrade</c> section, if the scenario or an override has one.</summary>
-    public WrittenUpgrade? Upgrade(params IReadOnlyList<YamlNode?> over)
+    public WrittenUpgrade? Upgrade(params IReadOnlyList<YamlNode?> top)
     {
-        YamlNode[] varied = [.. Own(OverrideLayer.Upgrade).OfType<YamlNode>()];
-        if (scenario.Upgrade is not null || over.Any(layer => layer is not null))
-            return Layers.Read(UpgradeFormat.Section, scenario.At, [scenario.Upgrade, .. varied, .. over]);
+        YamlNode[] varied = [.. OverridesOf(OverrideLayer.Upgrade).OfType<YamlNode>()];
+        if (scenario.Upgrade is not null || top.Any(layer => layer is not null))
+            return Layers.Read(UpgradeFormat.Section, scenario.At, [scenario.Upgrade, .. varied, .. top]);
         return varied is [] ? null
             : throw varied[0].At.Error("a condition or variant can only change an 'upgrade' that every set has; write "
                 + "one under the scenario");
@@ -65,7 +65,7 @@ internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, I
     public IReadOnlyList<CalibrationInForce> Calibrations =>
     [
         .. profile.Calibrations.Select(calibration => new CalibrationInForce(calibration,
-            Own(WorldFormat.Processing).Any(layer =>
+            OverridesOf(WorldFormat.Processing).Any(layer =>
                 (layer as YamlMapping)?.Find(calibration.Constant.Text) is not null))),
     ];
 
@@ -73,22 +73,22 @@ internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, I
     public IReadOnlyList<string> Written =>
     [
         .. from section in (Field[])[WorldFormat.Network, WorldFormat.Processing]
-           from layer in Own(section).OfType<YamlNode>()
+           from layer in OverridesOf(section).OfType<YamlNode>()
            select $"{section.Key}: {FlowText.Of(layer)}",
     ];
 
-    private IEnumerable<YamlNode?> Own(Field field) => own.Select(layer => layer.Find(field.Key));
+    private IEnumerable<YamlNode?> OverridesOf(Field field) => overrides.Select(layer => layer.Find(field.Key));
 
-    private T? IfAny<T>(Shape<T> shape, Field field, IReadOnlyList<YamlNode?> over)
+    private T? ReadIfWritten<T>(Shape<T> shape, Field field, IReadOnlyList<YamlNode?> top)
         where T : class =>
-        Own(field).Concat(over).Append(profile.World.Find(field.Key)).All(layer => layer is null)
+        OverridesOf(field).Concat(top).Append(profile.World.Find(field.Key)).All(layer => layer is null)
             ? null
-            : Read(shape, field, over);
+            : Read(shape, field, top);
 
     public Parameters Parameters(YamlMapping set, SimDuration targetView) => ParameterFormat.Section.Read(
         RelativeDuration.In((YamlMapping)Layers.Merged(ParameterFormat.Section, scenario.At,
-            [Expanded(profile.World), .. own.Select(Expanded), set]), targetView));
+            [ExpandFlags(profile.World), .. overrides.Select(ExpandFlags), set]), targetView));
 
-    private static YamlMapping? Expanded(YamlMapping layer) =>
+    private static YamlMapping? ExpandFlags(YamlMapping layer) =>
         layer.Find(WorldFormat.Parameters.Key) is YamlMapping written ? Flags.Expand(written) : null;
 }

@@ -31,13 +31,13 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
     /// <inheritdoc cref="Load(string, Selection?)"/>
     /// <param name="isReported">Whether all runs will be planned and the selected ones reported, so that a file is
     /// refused before it is expanded if they cannot fit in memory.</param>
-    internal static ScenarioFile Load(string path, Selection? asked, bool isReported)
+    internal static ScenarioFile Load(string path, Selection? selection, bool isReported)
     {
-        ScenarioFile file = Of(new Closure(path), new SeedChoice(0, [], asked?.Seeds),
-            asked?.Scenario is { } scenario ? [scenario] : [],
-            asked is { IsAlone: true } ? asked.Scenario : null, isReported ? asked : null);
-        if (asked is { JudgesBaseCase: false }) file = file.Selecting(asked.Scenario);
-        return asked?.Seed is { } seed && !file.Scenarios.Any(one => asked.IsOf(one) && one.Seeds.Contains(seed))
+        ScenarioFile file = Parse(new Closure(path), new SeedChoice(0, [], selection?.Seeds),
+            selection?.Scenario is { } scenario ? [scenario] : [],
+            selection is { IsAlone: true } ? selection.Scenario : null, isReported ? selection : null);
+        if (selection is { JudgesBaseCase: false }) file = file.MoveExpectationsTo(selection.Scenario);
+        return selection?.Seed is { } seed && !file.Scenarios.Any(scenario => selection.IsOf(scenario) && scenario.Seeds.Contains(seed))
             ? file.With(seed)
             : file;
     }
@@ -50,51 +50,51 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
 
     /// <summary>Reloads the file with at least this many seeds per scenario.</summary>
     public ScenarioFile WithSeeds(int least) =>
-        Of(Files, new SeedChoice(least, [], SeedCount), Others, alone: null).Selecting(Selected);
+        Parse(Files, new SeedChoice(least, [], SeedCount), Others, alone: null).MoveExpectationsTo(Selected);
 
     public ScenarioFile With(params IReadOnlyList<ulong> seeds) =>
-        Of(Files, new SeedChoice(LeastSeeds, seeds, SeedCount), Others, alone: null).Selecting(Selected);
+        Parse(Files, new SeedChoice(LeastSeeds, seeds, SeedCount), Others, alone: null).MoveExpectationsTo(Selected);
 
     /// <summary>Reloads the file with additional variants of a scenario.</summary>
     public ScenarioFile With(Scenario scenario, IEnumerable<string> worlds) =>
-        Of(Files, new SeedChoice(LeastSeeds, [], SeedCount),
+        Parse(Files, new SeedChoice(LeastSeeds, [], SeedCount),
             [.. worlds.Select(variant => OtherWorlds.NameIn(scenario.Name, variant))], alone: null);
 
     /// <summary>Parses files that are already in memory.</summary>
     /// <exception cref="ScenarioException">The first error found.</exception>
     public static ScenarioFile Of(Closure files, int leastSeeds = 0, IReadOnlyList<string>? others = null,
         IReadOnlyList<ulong>? moreSeeds = null) =>
-        Of(files, new SeedChoice(leastSeeds, moreSeeds ?? []), others, alone: null);
+        Parse(files, new SeedChoice(leastSeeds, moreSeeds ?? []), others, alone: null);
 
     /// <summary>Moves the expectations without <c>in</c> to a selected condition. Otherwise a command that selects it
     /// would judge none of them, and always pass.</summary>
-    private ScenarioFile Selecting(string? name)
+    private ScenarioFile MoveExpectationsTo(string? name)
     {
-        Scenario? written = Scenarios.FirstOrDefault(one => one.Name == name);
-        if (written is null or { Condition: JudgedThere.Calm }) return this;
-        Scenario selected = written with
+        Scenario? chosen = Scenarios.FirstOrDefault(scenario => scenario.Name == name);
+        if (chosen is null or { Condition: JudgedThere.Calm }) return this;
+        Scenario selected = chosen with
         {
-            Expectations = [.. written.Expectations.Select(one => one.Selecting(written.Condition))],
+            Expectations = [.. chosen.Expectations.Select(expectation => expectation.Selecting(chosen.Condition))],
         };
         Scenario warned = selected with { BoundWarnings = new(() => MisleadingBound.In(selected, [])) };
-        return this with { Selected = name, Scenarios = [.. Scenarios.Select(one => one.Name == name ? warned : one)] };
+        return this with { Selected = name, Scenarios = [.. Scenarios.Select(scenario => scenario.Name == name ? warned : scenario)] };
     }
 
-    private static ScenarioFile Of(
-        Closure files, SeedChoice seeds, IReadOnlyList<string>? others, string? alone, Selection? reported = null)
+    private static ScenarioFile Parse(
+        Closure files, SeedChoice seeds, IReadOnlyList<string>? variantNames, string? alone, Selection? reported = null)
     {
-        YamlNode written = YamlText.Parse(files.Root);
-        FileFormat format = FileFormat.Of(written);
-        written = SetTable.Applied(written, files);
+        YamlNode root = YamlText.Parse(files.Root);
+        FileFormat format = FileFormat.Of(root);
+        root = SetTable.Applied(root, files);
         // Check the size outside the try block: searching for further errors would plan the oversized file.
-        WrittenSize.Refuse(written, seeds.Least, others ?? [], reported, seedCount: seeds.Count);
+        WrittenSize.Refuse(root, seeds.Least, variantNames ?? [], reported, seedCount: seeds.Count);
         try
         {
-            return Of(files, format, TextsOf(written, files), seeds, others, name => name == (alone ?? name));
+            return ResolveAll(files, format, ReadScenarios(root, files), seeds, variantNames, name => name == (alone ?? name));
         }
-        catch (ScenarioException first)
+        catch (ScenarioException error)
         {
-            Diagnosis.Offer(first, files);
+            Diagnosis.Offer(error, files);
             throw;
         }
     }
@@ -103,57 +103,57 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
     /// Loads a file without the <c>rare-cause</c> seed screening, which workers do not need because they are given each
     /// seed.
     /// </summary>
-    internal static ScenarioFile Unscreened(Closure files, IReadOnlyList<string> others, string? only = null)
+    internal static ScenarioFile ParseUnscreened(Closure files, IReadOnlyList<string> variantNames, string? only = null)
     {
-        YamlNode written = YamlText.Parse(files.Root);
-        return Of(files, FileFormat.Of(written), [.. TextsOf(written, files).Where(text =>
-            only?.Equals(text.NameAt.Text) ?? true)], SeedChoice.None, others, _ => false);
+        YamlNode root = YamlText.Parse(files.Root);
+        return ResolveAll(files, FileFormat.Of(root), [.. ReadScenarios(root, files).Where(written =>
+            only?.Equals(written.NameAt.Text) ?? true)], SeedChoice.None, variantNames, _ => false);
     }
 
     /// <summary>Loads a file with its upgrade studies planned as in release 0.2.0.</summary>
-    internal static ScenarioFile OfRelease020(Closure files, IReadOnlyList<string> others)
+    internal static ScenarioFile ParseAsRelease020(Closure files, IReadOnlyList<string> variantNames)
     {
-        YamlNode written = YamlText.Parse(files.Root);
-        return Of(files, FileFormat.Of(written),
-            [.. TextsOf(written, files).Select(text => text with { IsOfRelease020 = true })], SeedChoice.None, others);
+        YamlNode root = YamlText.Parse(files.Root);
+        return ResolveAll(files, FileFormat.Of(root),
+            [.. ReadScenarios(root, files).Select(written => written with { IsOfRelease020 = true })], SeedChoice.None, variantNames);
     }
 
     /// <summary>Loads one scenario from its YAML, skipping the named validation rules.</summary>
-    internal static ScenarioFile Of(
+    internal static ScenarioFile ParseDraft(
         Closure files, FileFormat format, YamlMapping scenario, IReadOnlyList<string> skipped) =>
-        Of(files, format,
+        ResolveAll(files, format,
             [ScenarioFormat.Section.Read(ReplayLog.Applied(scenario, files)) with { Unchecked = skipped }],
             SeedChoice.None, null);
 
-    private static ScenarioFile Of(Closure files, FileFormat format, IReadOnlyList<WrittenScenario> texts,
-        SeedChoice choice, IReadOnlyList<string>? others, Predicate<string>? screens = null)
+    private static ScenarioFile ResolveAll(Closure files, FileFormat format, IReadOnlyList<WrittenScenario> writtenScenarios,
+        SeedChoice choice, IReadOnlyList<string>? variantNames, Predicate<string>? screens = null)
     {
-        ILookup<string, string?> requested = (others ?? []).Select(OtherWorlds.Parts)
-            .ToLookup(other => other.Scenario, other => other.World);
+        ILookup<string, string?> requested = (variantNames ?? []).Select(OtherWorlds.Parts)
+            .ToLookup(parts => parts.Scenario, parts => parts.World);
         List<Scenario> scenarios = [];
         IdleKeySearch search = new(files, format);
-        foreach (WrittenScenario text in texts)
+        foreach (WrittenScenario written in writtenScenarios)
         {
-            IReadOnlyList<ulong> seeds = choice.Of(text.Seeds);
-            WrittenScenario extended = text with
+            IReadOnlyList<ulong> seeds = choice.Of(written.Seeds);
+            WrittenScenario extended = written with
             {
                 Seeds = [.. seeds.Union(choice.More)],
-                HasBareSeed = text.HasBareSeed && choice.Count is null,
-                CommaNotes = [.. DecimalCommas.Notes(text.Source!), .. JoinedValues.Notes(text.Source!),
-                    .. SetTable.Notes(text.Source!)],
+                HasBareSeed = written.HasBareSeed && choice.Count is null,
+                CommaNotes = [.. DecimalCommas.Notes(written.Source!), .. JoinedValues.Notes(written.Source!),
+                    .. SetTable.Notes(written.Source!)],
             };
             List<Scenario> variants = [];
             var idle = search.Add(variants);
-            string?[] usual = ScriptLength.UsualVariants(text), wanted = [.. usual, .. requested[text.NameAt.Text]];
+            string?[] usual = ScriptLength.UsualVariants(written), wanted = [.. usual, .. requested[written.NameAt.Text]];
             WrittenScenario timed =
-                ScriptLength.Applied(extended, null, (trial, variant) => Resolved(trial, format, files, variant));
-            foreach (string? variant in wanted.Union(wanted.SelectMany(Chances.Of(text.Conditions).VariantsUnder)))
+                ScriptLength.Applied(extended, null, (trial, variant) => ResolveWithHints(trial, format, files, variant));
+            foreach (string? variant in wanted.Union(wanted.SelectMany(Chances.Of(written.Conditions).VariantsUnder)))
             {
-                Scenario resolved = Resolved(usual.Contains(variant) ? timed : extended, format, files, variant);
+                Scenario resolved = ResolveWithHints(usual.Contains(variant) ? timed : extended, format, files, variant);
                 variants.Add(SeedScreening.Of(resolved,
-                    screens?.Invoke(text.NameAt.Text) == false ? null : text.Study?.RareCause, seeds, choice.More) with
+                    screens?.Invoke(written.NameAt.Text) == false ? null : written.Study?.RareCause, seeds, choice.More) with
                 {
-                    HasAddedSeeds = seeds.Count > text.Seeds.Count,
+                    HasAddedSeeds = seeds.Count > written.Seeds.Count,
                     IdleKeys = idle,
                     BoundWarnings = new(() => MisleadingBound.In(resolved, variants)),
                     Subject = new(new PlannedSubject(resolved, variants).Decide),
@@ -163,98 +163,98 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             scenarios.AddRange(variants);
         }
 
-        return new ScenarioFile(files.Root.Name, files, scenarios, choice.Least, others ?? [], choice.More)
+        return new ScenarioFile(files.Root.Name, files, scenarios, choice.Least, variantNames ?? [], choice.More)
         {
             SeedCount = choice.Count,
         };
     }
 
-    private static IReadOnlyList<WrittenScenario> TextsOf(YamlNode written, Closure files)
+    private static IReadOnlyList<WrittenScenario> ReadScenarios(YamlNode root, Closure files)
     {
         try
         {
-            YamlNode whole = OldNames.Replaced(SetTable.Applied(written, files));
+            YamlNode whole = OldNames.Replaced(SetTable.Applied(root, files));
             return ScenarioFormat.File.Read(ReplayLog.Applied(whole, files));
         }
-        catch (ScenarioException wrong) when (wrong.Unknown is not null)
+        catch (ScenarioException error) when (error.Unknown is not null)
         {
-            throw KeyHints.WithHome(wrong, written);
+            throw KeyHints.WithHome(error, root);
         }
-        catch (ScenarioException wrong) when (WithDecimalComma(wrong, files) is { } hinted)
+        catch (ScenarioException error) when (AddDecimalCommaHint(error, files) is { } hinted)
         {
             throw hinted;
         }
     }
 
     /// <summary>Adds a hint if the error points at a number with a decimal comma; otherwise null.</summary>
-    private static ScenarioException? WithDecimalComma(ScenarioException wrong, Closure files) =>
-        YamlMistake.PairAt(files.Root, wrong.At) is var (whole, decimals)
-            ? wrong.Reworded($"{wrong.Message}; if '{whole},{decimals}' has a decimal comma, write {whole}.{decimals}")
+    private static ScenarioException? AddDecimalCommaHint(ScenarioException error, Closure files) =>
+        YamlMistake.PairAt(files.Root, error.At) is var (whole, decimals)
+            ? error.Reworded($"{error.Message}; if '{whole},{decimals}' has a decimal comma, write {whole}.{decimals}")
             : null;
 
-    private static Scenario Resolved(WrittenScenario text, FileFormat format, Closure files, string? otherwise)
+    private static Scenario ResolveWithHints(WrittenScenario written, FileFormat format, Closure files, string? variantName)
     {
         try
         {
-            return Resolve(text, format, files, otherwise);
+            return Resolve(written, format, files, variantName);
         }
-        catch (ScenarioException wrong) when (WithDecimalComma(wrong, files) is { } hinted)
+        catch (ScenarioException error) when (AddDecimalCommaHint(error, files) is { } hinted)
         {
             throw hinted;
         }
     }
 
-    internal static Scenario Resolve(WrittenScenario text, FileFormat format, Closure files, string? otherwise)
+    internal static Scenario Resolve(WrittenScenario written, FileFormat format, Closure files, string? variantName)
     {
-        text = ScriptLength.Applied(text, otherwise, (trial, variant) => Resolve(trial, format, files, variant));
-        if (text.ProfileWithFlags is not { } profile)
+        written = ScriptLength.Applied(written, variantName, (trial, variant) => Resolve(trial, format, files, variant));
+        if (written.ProfileWithFlags is not { } profile)
         {
-            profile = ProfileName.IsPath(text.Profile.Text) || files.IsPacked(text.Profile.Text)
-                ? Profile.Read(files.Include(text.Profile))
-                : Profile.Named(text.Profile.Text);
-            return new PastedFlags(text, profile, applied => Resolve(applied, format, files, otherwise)).Resolved();
+            profile = ProfileName.IsPath(written.Profile.Text) || files.IsPacked(written.Profile.Text)
+                ? Profile.Read(files.Include(written.Profile))
+                : Profile.Named(written.Profile.Text);
+            return new PastedFlags(written, profile, applied => Resolve(applied, format, files, variantName)).Resolved();
         }
 
-        (IReadOnlyList<string> skipped, IReadOnlyList<string> commas) = (text.Unchecked, text.CommaNotes);
-        text = text with { State = text.State?.Read(files.Include) };
-        SnapshotLayer? saved = text.State is { Snapshot: { } snapshot, At: var named }
-            ? new SnapshotLayer(snapshot, profile, named, text.World)
+        (IReadOnlyList<string> skipped, IReadOnlyList<string> commaNotes) = (written.Unchecked, written.CommaNotes);
+        written = written with { State = written.State?.Read(files.Include) };
+        SnapshotLayer? snapshotLayer = written.State is { Snapshot: { } snapshot, At: var named }
+            ? new SnapshotLayer(snapshot, profile, named, written.World)
             : null;
-        profile = saved?.Profile ?? profile;
-        WrittenScenario unexpanded = text;
-        if (OrderingExpansion.IsAsked(text)) text = OrderingExpansion.Of(text) with { Seeds = text.Seeds };
-        OtherWorlds others = new(text, profile) { Files = files };
-        (IReadOnlyList<OtherWorld> below, IReadOnlyList<OtherWorld> above) = others.LayersOf(otherwise);
-        if (text.Study is not null) text = StudyExpansion.Of(text, profile, files, above) with { Seeds = text.Seeds };
-        IReadOnlyList<WrittenSet> written = text.Expanded is { Source: { } source, Arms: var arms }
+        profile = snapshotLayer?.Profile ?? profile;
+        WrittenScenario unexpanded = written;
+        if (OrderingExpansion.IsAsked(written)) written = OrderingExpansion.Of(written) with { Seeds = written.Seeds };
+        OtherWorlds variants = new(written, profile) { Files = files };
+        (IReadOnlyList<OtherWorld> below, IReadOnlyList<OtherWorld> above) = variants.LayersOf(variantName);
+        if (written.Study is not null) written = StudyExpansion.Of(written, profile, files, above) with { Seeds = written.Seeds };
+        IReadOnlyList<WrittenSet> writtenSets = written.Expanded is { Source: { } source, Arms: var arms }
             ? [.. source.Sets.Zip(arms, (set, arm) => set with { Name = arm.Set })]
-            : text.Sets;
-        text = text with { Sets = [.. text.Sets.Select(set => Overrides.Under(set, above))] };
-        ProfileLayers layers = new(text, profile, [.. below.Select(other => other.World), text.World,
-            .. above.Select(other => other.World)])
+            : written.Sets;
+        written = written with { Sets = [.. written.Sets.Select(set => Overrides.Under(set, above))] };
+        ProfileLayers layers = new(written, profile, [.. below.Select(layer => layer.World), written.World,
+            .. above.Select(layer => layer.World)])
         { Variants = [.. below, .. above] };
-        SetResolver resolver = new(text, profile, layers, files);
-        CommitteeSize[] committees = text.Map is null ? CommitteeFormat.Of(text.Sets, resolver.Nodes) : [];
-        CommitteeFormat.Check(text with { Sets = resolver.Written }, format, committees, resolver.Nodes);
-        SetPopulation first = resolver.PopulationOf(resolver.Written[0]);
-        IReadOnlyList<NodeSpec> nodes = first.Nodes;
-        var troubles = Troubles.Of(text, profile, set: null, layers.Variants);
-        ScenarioGrid? grid = text.Grid is null ? null : ScenarioGrid.Of(text.Grid, layers.Upgrade);
+        SetResolver resolver = new(written, profile, layers, files);
+        CommitteeSize[] committees = written.Map is null ? CommitteeFormat.Of(written.Sets, resolver.Nodes) : [];
+        CommitteeFormat.Check(written with { Sets = resolver.Written }, format, committees, resolver.Nodes);
+        SetPopulation population = resolver.PopulationOf(resolver.Written[0]);
+        IReadOnlyList<NodeSpec> nodes = population.Nodes;
+        var troubles = Troubles.Of(written, profile, set: null, layers.Variants);
+        ScenarioGrid? grid = written.Grid is null ? null : ScenarioGrid.Of(written.Grid, layers.Upgrade);
         IReadOnlyList<ParameterSet> sets = resolver.All(grid);
-        WrittenProtocol? protocol = text.Grid is null ? layers.Protocol() : null;
+        WrittenProtocol? protocol = written.Grid is null ? layers.Protocol() : null;
         // The scenario's upgrade may be incomplete if every set overrides it, so read it only if used.
         WrittenUpgrade? upgrade = sets.Any(set => set.Upgrade is null) ? layers.Upgrade() : null;
         WrittenPipeline? pipeline = layers.PipelineFor(nodes.Concat(sets.SelectMany(set => set.Population?.Nodes ?? [])),
             isNeeded: protocol is not null || grid is not null);
         var scenario = new Scenario
         {
-            Name = OtherWorlds.NameIn(text.NameAt.Text, otherwise),
-            World = otherwise,
-            Question = text.Question,
-            Tags = text.Tags,
+            Name = OtherWorlds.NameIn(written.NameAt.Text, variantName),
+            World = variantName,
+            Question = written.Question,
+            Tags = written.Tags,
             Descriptions =
-                text.Expanded?.Descriptions ?? SetFormat.Descriptions(text.Sets.Select(set => (set.Name, set))),
-            DifferingValues = new(() => SetValues.Of(text, written, sets, layers)),
+                written.Expanded?.Descriptions ?? SetFormat.Descriptions(written.Sets.Select(set => (set.Name, set))),
+            DifferingValues = new(() => SetValues.Of(written, writtenSets, sets, layers)),
             Profile = profile.Name,
             ProfileHasSchedule = profile.HasSchedule,
             Nodes = nodes,
@@ -262,34 +262,34 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             NodesAt = layers.PlaceOf(WorldFormat.Nodes),
             Notes =
             [
-                .. YamlMistake.CutAt(files.Root, text.QuestionAt), .. resolver.Notes,
-                .. text.Expanded?.Notes ?? [], .. saved?.Notes ?? [],
-                .. Flags.Notes(text.World.Find(WorldFormat.Parameters.Key)), .. text.Sets.SelectMany(set => set.Notes),
-                .. AmbiguousNumbers.Notes(text.Source), .. commas,
-                .. text.Sets.Select(set => set.Description?.At).OfType<Place>().Distinct()
+                .. YamlMistake.CutAt(files.Root, written.QuestionAt), .. resolver.Notes,
+                .. written.Expanded?.Notes ?? [], .. snapshotLayer?.Notes ?? [],
+                .. Flags.Notes(written.World.Find(WorldFormat.Parameters.Key)), .. written.Sets.SelectMany(set => set.Notes),
+                .. AmbiguousNumbers.Notes(written.Source), .. commaNotes,
+                .. written.Sets.Select(set => set.Description?.At).OfType<Place>().Distinct()
                     .SelectMany(at => YamlMistake.CutAt(files.Root, at)),
             ],
-            CommaNotes = commas,
-            Inputs = new WrittenInputs(unexpanded, text.Expanded?.Source?.Sets ?? unexpanded.Sets,
+            CommaNotes = commaNotes,
+            Inputs = new WrittenInputs(unexpanded, written.Expanded?.Source?.Sets ?? unexpanded.Sets,
                 usesPlacement: resolver.List?.Nodes.Any(node => node.Region is null) ?? true),
-            IsStudy = text.Expanded is not null,
-            Caveats = text.Expanded?.Caveats ?? [],
-            StudyPremises = text.Expanded?.Premises ?? [],
-            Expansion = text.Expanded?.Scenario,
+            IsStudy = written.Expanded is not null,
+            Caveats = written.Expanded?.Caveats ?? [],
+            StudyPremises = written.Expanded?.Premises ?? [],
+            Expansion = written.Expanded?.Scenario,
             VariantLayers = (below, above),
-            StudyActivation = text.Expanded?.Activation,
-            ExpectedActivation = text.Expanded?.ExpectedActivation,
-            Arms = text.Expanded?.Arms ?? [],
-            ChangesOnlyRules = text.Expanded?.ChangesOnlyRules ?? false,
-            TestsLiveness = text.Expanded?.TestsLiveness ?? false,
-            StudyDecides = text.Expanded?.Decides,
-            ArmMechanisms = text.Expanded?.ArmMechanisms ?? [],
-            EstimatedArms = text.Expanded?.EstimatedArms ?? [],
-            StudySource = otherwise is null ? text.Expanded?.Source : null,
-            Joiners = text.Expanded?.Joiners ?? [],
-            OrderingArms = text.Expanded?.OrderingArms ?? [],
-            Network = first.Network,
-            RegionsAt = first.RegionsAt,
+            StudyActivation = written.Expanded?.Activation,
+            ExpectedActivation = written.Expanded?.ExpectedActivation,
+            Arms = written.Expanded?.Arms ?? [],
+            ChangesOnlyRules = written.Expanded?.ChangesOnlyRules ?? false,
+            TestsLiveness = written.Expanded?.TestsLiveness ?? false,
+            StudyDecides = written.Expanded?.Decides,
+            ArmMechanisms = written.Expanded?.ArmMechanisms ?? [],
+            EstimatedArms = written.Expanded?.EstimatedArms ?? [],
+            StudySource = variantName is null ? written.Expanded?.Source : null,
+            Joiners = written.Expanded?.Joiners ?? [],
+            OrderingArms = written.Expanded?.OrderingArms ?? [],
+            Network = population.Network,
+            RegionsAt = population.RegionsAt,
             Written = layers.Written,
             Inherited = layers.Inherited,
             OfProfile = profile.World,
@@ -297,52 +297,52 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Pipeline = pipeline,
             Protocol = protocol,
             Calibrations = layers.Calibrations,
-            Assumed = others.Assumed,
-            Cancelled = [.. (otherwise is null ? others.Written : [otherwise])
-                .SelectMany(variant => others.CancelledIn(variant, written)).Distinct()],
-            Conditions = [.. text.Conditions.Select(condition => condition.Name.Text)],
-            Chances = Chances.Of(text.Conditions),
-            Challenge = [.. text.Challenge.Select(name => name.Text)],
+            Assumed = variants.Assumed,
+            Cancelled = [.. (variantName is null ? variants.Written : [variantName])
+                .SelectMany(variant => variants.CancelledIn(variant, writtenSets)).Distinct()],
+            Conditions = [.. written.Conditions.Select(condition => condition.Name.Text)],
+            Chances = Chances.Of(written.Conditions),
+            Challenge = [.. written.Challenge.Select(name => name.Text)],
             Troubles = troubles,
             Faults = troubles.Faults,
             Outages = troubles.Outages,
             Liars = troubles.Liars,
             OwnCell = new(() => resolver.OwnCell(sets)),
-            Upgrade = CompressionFormat.Raised(upgrade, text.Compression),
-            Sets = [.. sets.Select(set => text.Compression is null ? set
-                : set with { Upgrade = CompressionFormat.Raised(set.Upgrade, text.Compression) })],
-            Compression = text.Compression is not { } compression ? null : compression with
+            Upgrade = CompressionFormat.Raised(upgrade, written.Compression),
+            Sets = [.. sets.Select(set => written.Compression is null ? set
+                : set with { Upgrade = CompressionFormat.Raised(set.Upgrade, written.Compression) })],
+            Compression = written.Compression is not { } compression ? null : compression with
             {
                 ShortensLateness = sets.Any(set => WaitRules.ScaledWait(set.Upgrade ?? upgrade) is not null),
             },
-            Clocks = text.Expanded?.Clocks,
-            Map = text.Map is { } map ? new ScenarioMap(map) : null,
+            Clocks = written.Expanded?.Clocks,
+            Map = written.Map is { } map ? new ScenarioMap(map) : null,
             Grid = grid,
-            DivergenceWindow = text.DivergenceWindow,
-            ScriptWindow = text.ScriptWindow,
-            Seeds = text.Seeds,
-            HasBareSeed = text.HasBareSeed,
-            Length = text.Length,
-            WarmupViews = text.WarmupViews ?? UsualWarmup.Of(text, upgrade, protocol, sets, pipeline),
-            Expectations = text.Expectations,
+            DivergenceWindow = written.DivergenceWindow,
+            ScriptWindow = written.ScriptWindow,
+            Seeds = written.Seeds,
+            HasBareSeed = written.HasBareSeed,
+            Length = written.Length,
+            WarmupViews = written.WarmupViews ?? UsualWarmup.Of(written, upgrade, protocol, sets, pipeline),
+            Expectations = written.Expectations,
             Format = format,
-            MayHalt = text.MayHalt ?? format.MayHalt,
-            Decides = text.Decides,
-            Limits = text.Limits,
-            Criteria = text.Criteria with
+            MayHalt = written.MayHalt ?? format.MayHalt,
+            Decides = written.Decides,
+            Limits = written.Limits,
+            Criteria = written.Criteria with
             {
                 Committees = committees,
-                IsScripted = text.Expanded is null,
+                IsScripted = written.Expanded is null,
                 Choices = SetChoices.Of(sets),
                 Timings = sets.DistinctBy(set => set.Name).ToDictionary(
                     set => set.Name, set => new SetTiming(set.Epoch.TargetView, set.Parameters)),
             },
-            Tune = text.Tune,
+            Tune = written.Tune,
             Unchecked = skipped,
         };
         PlanRules.Refuse(scenario);
-        if (text.DivergenceWindow?.LastHeight is { } last
-            && text.Source?.Find(DivergenceWindowFormat.Key.Key) is { } window)
+        if (written.DivergenceWindow?.LastHeight is { } last
+            && written.Source?.Find(DivergenceWindowFormat.Key.Key) is { } window)
             PlannedLength.Of(scenario).Refuse(window.At, "last height", last);
         bool IsAlike(ParameterSet set) => !NodeGroups.AreIn(scenario.In(set))
             && set is { Protocol: null, Upgrade: null, Population: null, Pipeline: null, Troubles: null };
@@ -356,7 +356,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             else CheckSharedNetwork(effective with { Sets = [set] });
         }
 
-        return text.Expanded is { } study ? ScenarioPremises.Described(scenario, study.Details) : scenario;
+        return written.Expanded is { } study ? ScenarioPremises.Described(scenario, study.Details) : scenario;
     }
 
     private static void CheckSharedNetwork(Scenario scenario)

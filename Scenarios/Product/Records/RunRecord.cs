@@ -34,7 +34,7 @@ public sealed record RunRecord(
     internal IReadOnlyList<RunKey> Names { get; init; } = [];
 
     public static RunRecord Of(PlannedRun run, RunResult result, RunObserver observer) =>
-        RunRecorder.RecordOf(run.Id, result, observer);
+        RunRecorder.CreateRecord(run.Id, result, observer);
 
     /// <summary>
     /// A copy without checkpoints, per-view series and histogram. Maps and grids keep thousands of runs in memory and

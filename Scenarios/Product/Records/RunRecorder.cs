@@ -20,29 +20,29 @@ internal sealed class RunRecorder(string id, RunSpec spec, ulong warmupViews)
     /// <summary>Simulates and measures the run.</summary>
     /// <param name="key">The run's label; not stored in the record.</param>
     /// <param name="isWatched">Whether invariants are checked.</param>
-    /// <param name="others">Additional probes.</param>
+    /// <param name="probes">Additional probes.</param>
     /// <param name="seams">Injection points, such as the event queue.</param>
     public RunRecord Simulate(
-        RunKey key, bool isWatched, IReadOnlyList<IProbe> others, Seams seams, CancellationToken cancel)
+        RunKey key, bool isWatched, IReadOnlyList<IProbe> probes, Seams seams, CancellationToken cancel)
     {
         var observer = new RunObserver(key, spec, warmupViews) { Cancel = cancel };
         IReadOnlyList<IProbe> oracles = isWatched ? OracleCatalogue.All(spec) : [];
         try
         {
-            return RecordOf(id, Simulation.Run(spec, [observer, .. oracles, .. others], seams, cancel), observer);
+            return CreateRecord(id, Simulation.Run(spec, [observer, .. oracles, .. probes], seams, cancel), observer);
         }
-        catch (InvariantViolation broken) when (IsResult(broken, observer))
+        catch (InvariantViolation violation) when (IsResult(violation, observer))
         {
-            broken.IsResult = true;
+            violation.IsResult = true;
             throw;
         }
     }
 
     /// <inheritdoc cref="InvariantViolation.IsResult"/>
-    public static bool IsResult(InvariantViolation broken, RunObserver observer) =>
-        broken.InnerException is null or ByzantineThresholdExceededException && !observer.ToleratesFaults;
+    public static bool IsResult(InvariantViolation violation, RunObserver observer) =>
+        violation.InnerException is null or ByzantineThresholdExceededException && !observer.ToleratesFaults;
 
-    public static RunRecord RecordOf(string id, RunResult result, RunObserver observer) => new(
+    public static RunRecord CreateRecord(string id, RunResult result, RunObserver observer) => new(
         id, Build.Hash, result.Digest, result.Checkpoints, result.EndedAt.Nanoseconds, observer.HighestView,
         result.Deliveries, result.Events, observer.Measure(result) with { Digest = result.Digest });
 }

@@ -111,7 +111,7 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
     /// <summary>The scenario with its conditions and challenges, as it was planned.</summary>
     public ScenarioFile Load()
     {
-        var file = ScenarioFile.Unscreened(Closure.Unpack(Files), [], only: Name);
+        var file = ScenarioFile.ParseUnscreened(Closure.Unpack(Files), [], only: Name);
         return file with
         {
             Scenarios = [.. file.Scenarios.Select(one => Designs.GetValueOrDefault(one.Name)?.Over(one) ?? one)],

@@ -19,17 +19,17 @@ public sealed partial class Batch(
 {
     private readonly List<FinishedRun> finished = [];
     private readonly List<string> complaints = [];
-    private readonly long begun = Stopwatch.GetTimestamp();
+    private readonly long startedAt = Stopwatch.GetTimestamp();
     private readonly TimeSpan cpuBefore = Environment.CpuUsage.TotalTime;
     private IReadOnlyList<PlannedRun> runs = [];
-    private TimeSpan cpuBeside;
+    private TimeSpan workerCpu;
 
     /// <summary>The exit code after an interruption or a failed write; otherwise null.</summary>
-    private int? stopped;
+    private int? stopCode;
 
     /// <summary>An I/O exception thrown by the caller's callback, which must not be blamed on the results folder.
     /// </summary>
-    private Exception? ofCaller;
+    private Exception? callbackFailure;
 
     internal TerminalExporter Terminal => field ??= new TerminalExporter(output, columns)
     {
@@ -45,10 +45,10 @@ public sealed partial class Batch(
     };
 
     internal ResultsFolder Folder => field ??= new ResultsFolder(options.Out, line => error.Write(line + "\n"),
-        options.HasFigures || file.Scenarios.Any(one => one.Format.HasFigures), options.Shard)
+        options.HasFigures || file.Scenarios.Any(scenario => scenario.Format.HasFigures), options.Shard)
     {
-        FilesOf = name => file.Scenarios.First(one => one.Name == name) is var one
-            ? one.Format.CsvFiles(one) : null!,
+        FilesOf = name => file.Scenarios.First(scenario => scenario.Name == name) is var scenario
+            ? scenario.Format.CsvFiles(scenario) : null!,
     };
 
     /// <summary>All runs of the file. Their ids depend on whether the invariant oracles are enabled.</summary>
@@ -93,10 +93,10 @@ public sealed partial class Batch(
 
     /// <summary>Runs that violated a protocol invariant because faulty nodes exceeded the tolerated threshold.
     /// </summary>
-    public IReadOnlyList<FinishedRun> Broken => [.. finished.Where(done => done.Failure is { IsResult: true })];
+    public IReadOnlyList<FinishedRun> Broken => [.. finished.Where(result => result.Failure is { IsResult: true })];
 
     /// <summary>Runs without a result because of a lost worker, lack of memory or an internal error.</summary>
-    public IReadOnlyList<FinishedRun> Failed => [.. finished.Where(done => done.Failure is { IsResult: false })];
+    public IReadOnlyList<FinishedRun> Failed => [.. finished.Where(result => result.Failure is { IsResult: false })];
 
     /// <summary>Whether an earlier batch already printed the notes on the plan and the cache.</summary>
     public bool IsContinued { get; init; }
@@ -108,7 +108,7 @@ public sealed partial class Batch(
     internal bool HasSummary { get; init; }
 
     /// <summary>Whether the batch was interrupted or a write failed.</summary>
-    internal bool IsStopped => stopped is not null;
+    internal bool IsStopped => stopCode is not null;
 
     /// <summary>Whether a scenario is reported even if all its runs failed.</summary>
     internal bool PublishesFailures { get; init; }
@@ -116,50 +116,50 @@ public sealed partial class Batch(
     /// <summary>Simulates the uncached runs at once, and returns a lazy sequence of each scenario's results.</summary>
     /// <param name="chosen">The requested runs. Their planned counterparts in model variants are simulated too.</param>
     /// <param name="cancel">Cancels the simulation; finished runs stay cached.</param>
-    /// <param name="early">Receives each completed scenario while later ones are still simulating: in order, one at a
+    /// <param name="onCompleted">Receives each completed scenario while later ones are still simulating: in order, one at a
     /// time, on a worker's thread. If null, all scenarios are returned afterwards.</param>
     /// <returns>The remaining scenarios that have runs; empty if the batch was stopped.</returns>
     internal IEnumerable<OnRecord> Simulate(
-        IReadOnlyList<PlannedRun> chosen, CancellationToken cancel, Action<OnRecord>? early = null)
+        IReadOnlyList<PlannedRun> chosen, CancellationToken cancel, Action<OnRecord>? onCompleted = null)
     {
-        IReadOnlyList<PlannedRun> elsewhere = VariantRuns(chosen);
-        runs = [.. chosen, .. elsewhere];
-        HashSet<RunKey> asked = [.. runs.Select(run => run.Key)];
-        runs = [.. runs, .. References(runs).Where(run => !asked.Contains(run.Key))];
+        IReadOnlyList<PlannedRun> variantRuns = FindVariantRuns(chosen);
+        runs = [.. chosen, .. variantRuns];
+        HashSet<RunKey> requested = [.. runs.Select(run => run.Key)];
+        runs = [.. runs, .. FindReferenceRuns(runs).Where(run => !requested.Contains(run.Key))];
         if (!IsContinued)
         {
             RecordStore.TellOthers(options.Out, runs.Select(run => run.Id), output);
             PlanNotes.Tell(runs, error, marksSets: options.IsShort);
         }
 
-        if (early is not null)
-            runs = [.. runs.GroupBy(run => run.Scenario.NameInFile).SelectMany(own => own)];
-        ILookup<string, Scenario> others = elsewhere.Select(run => run.Scenario).Distinct()
+        if (onCompleted is not null)
+            runs = [.. runs.GroupBy(run => run.Scenario.NameInFile).SelectMany(group => group)];
+        ILookup<string, Scenario> variants = variantRuns.Select(run => run.Scenario).Distinct()
             .ToLookup(scenario => scenario.NameInFile);
         IEnumerable<Scenario> scenarios = chosen.Select(run => run.Scenario).Distinct();
-        ScenarioQueue? queue = early is null ? null : new ScenarioQueue(scenarios, Plan, runs);
-        return Attempt(() => Execute(Folder.Records, queue, Early, cancel)) && IsReported
-            ? (queue?.Rest ?? scenarios).TakeWhile(_ => stopped is null).Select(Loaded).OfType<OnRecord>()
+        ScenarioQueue? queue = onCompleted is null ? null : new ScenarioQueue(scenarios, Plan, runs);
+        return Attempt(() => Execute(Folder.Records, queue, PassOn, cancel)) && IsReported
+            ? (queue?.Remaining ?? scenarios).TakeWhile(_ => stopCode is null).Select(LoadScenario).OfType<OnRecord>()
             : [];
 
-        OnRecord? Loaded(Scenario scenario) => Load(scenario, others[scenario.Name], asked);
+        OnRecord? LoadScenario(Scenario scenario) => Load(scenario, variants[scenario.Name], requested);
 
-        void Early(Scenario scenario)
+        void PassOn(Scenario scenario)
         {
             try
             {
-                if (Loaded(scenario) is { } on) early!(on);
+                if (LoadScenario(scenario) is { } loaded) onCompleted!(loaded);
             }
-            catch (IOException failed)
+            catch (IOException exception)
             {
-                ofCaller = failed;
+                callbackFailure = exception;
                 throw;
             }
         }
     }
 
     /// <summary>The chosen runs' counterparts in the selected model variants.</summary>
-    internal IReadOnlyList<PlannedRun> VariantRuns(IReadOnlyList<PlannedRun> chosen) =>
+    internal IReadOnlyList<PlannedRun> FindVariantRuns(IReadOnlyList<PlannedRun> chosen) =>
     [
         .. OtherWorlds.Of(chosen, Plan).Where(run =>
             Worlds?.Concat(Worlds.Prepend(null).SelectMany(run.Scenario.Chances.VariantsUnder))
@@ -167,14 +167,14 @@ public sealed partial class Batch(
     ];
 
     /// <summary>The runs with which expectations compare the given ones.</summary>
-    private IEnumerable<PlannedRun> References(IReadOnlyList<PlannedRun> judged)
+    private IEnumerable<PlannedRun> FindReferenceRuns(IReadOnlyList<PlannedRun> judged)
     {
         HashSet<RunKey> keys =
         [
             .. from run in judged
-               from one in run.Scenario.Expectations
-               where one.Than is not null && one.AsSetLimit.AppliesTo(run.Set.Name)
-               select run.Key with { Set = one.AsSetLimit.ReferenceOf(run.Set.Name)! },
+               from expectation in run.Scenario.Expectations
+               where expectation.Than is not null && expectation.AsSetLimit.AppliesTo(run.Set.Name)
+               select run.Key with { Set = expectation.AsSetLimit.ReferenceOf(run.Set.Name)! },
         ];
         return keys.Count == 0 ? [] : Plan.Where(run => keys.Contains(run.Key));
     }
@@ -196,11 +196,11 @@ public sealed partial class Batch(
             && TellsPage ? $"Report: {PageFile}\n" : "";
         report = Files.Closing + report;
         if (!HasSummary) output.Write(Files.Closing is "" ? report : $"\n{report}");
-        if (stopped is { } early) return early;
+        if (stopCode is { } stoppedWith) return stoppedWith;
         int code = Conclude();
         if (options.TellsCost)
-            output.Write(Cost.Line(finished, Environment.CpuUsage.TotalTime - cpuBefore, cpuBeside,
-                options.IsShort ? null : Stopwatch.GetElapsedTime(begun)));
+            output.Write(Cost.Line(finished, Environment.CpuUsage.TotalTime - cpuBefore, workerCpu,
+                options.IsShort ? null : Stopwatch.GetElapsedTime(startedAt)));
         if (HasSummary) Terminal.Summarize(report, options);
         return code;
     }
@@ -213,24 +213,24 @@ public sealed partial class Batch(
     {
         try
         {
-            if (stopped is null) step();
+            if (stopCode is null) step();
         }
         catch (OperationCanceledException)
         {
-            int known = runs.Count(run => Folder.Records.Has(run.Id));
+            int cached = runs.Count(run => Folder.Records.Has(run.Id));
             error.Write(FormattableString.Invariant(
-                $"interrupted: {known} of {Words.Count(runs.Count, "run is", "runs are")} cached in {options.Out}; ")
+                $"interrupted: {cached} of {Words.Count(runs.Count, "run is", "runs are")} cached in {options.Out}; ")
                 + "run the same command again to resume\n");
-            stopped = ExitCode.Interrupted;
+            stopCode = ExitCode.Interrupted;
         }
-        catch (Exception failed) when (failed is IOException or UnauthorizedAccessException && failed != ofCaller)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException && exception != callbackFailure)
         {
             error.Write($"{options.Out}: results could not be written "
-                + $"({InputFile.Reason(failed, options.Out, options.Out)}); cached runs are kept\n");
-            stopped = ExitCode.InputOutputFailure;
+                + $"({InputFile.Reason(exception, options.Out, options.Out)}); cached runs are kept\n");
+            stopCode = ExitCode.InputOutputFailure;
         }
 
-        return stopped is null;
+        return stopCode is null;
     }
 
     private void StorePlans()
@@ -242,7 +242,7 @@ public sealed partial class Batch(
             .Write(StoredPlan.Of(file, names.SelectMany(name => planned[name]), isSearch: Searched is not null));
     }
 
-    private void Execute(RecordStore store, ScenarioQueue? queue, Action<Scenario> early, CancellationToken cancel)
+    private void Execute(RecordStore store, ScenarioQueue? queue, Action<Scenario> onCompleted, CancellationToken cancel)
     {
         if (options.Shard is null) StorePlans();
         else store.PlanShard(file, runs);
@@ -250,47 +250,47 @@ public sealed partial class Batch(
         // A restarted shard skips runs that already have a stored violation.
         PlannedRun[] due = [.. runs.Where(run =>
             options.Shard is null || options.IsFresh || !store.HasViolation(run.Id))];
-        ProgressOutput shown = options.ProgressOutput ?? new ProgressOutput(output, columns is not null);
-        using Progress progress = new(due.Length, shown.Writer, shown.IsTerminal, options.Workers, Progressed,
+        ProgressOutput destination = options.ProgressOutput ?? new ProgressOutput(output, columns is not null);
+        using Progress progress = new(due.Length, destination.Writer, destination.IsTerminal, options.Workers, Progressed,
             TimeProvider.System, queue is null ? null : due, isQuiet: options.IsShort);
         CachedRuns source = new(store, options, progress)
         {
-            Between = () => queue?.Serve(scenario => progress.PauseFor(() => early(scenario))),
+            Between = () => queue?.Serve(scenario => progress.PauseFor(() => onCompleted(scenario))),
         };
-        source.Simulate(file, due, done =>
+        source.Simulate(file, due, result =>
         {
-            if (ViolationOf(done) is { } violation) store.Publish(violation);
-            lock (finished) finished.Add(done);
-            queue?.Finished(done.Run);
+            if (ViolationOf(result) is { } violation) store.Publish(violation);
+            lock (finished) finished.Add(result);
+            queue?.MarkFinished(result.Run);
         }, cancel);
-        cpuBeside = source.CpuBeside;
+        workerCpu = source.WorkerCpu;
     }
 
     /// <summary>Loads a scenario's cached runs; null if it has none to report.</summary>
-    private OnRecord? Load(Scenario scenario, IEnumerable<Scenario> variants, HashSet<RunKey> asked)
+    private OnRecord? Load(Scenario scenario, IEnumerable<Scenario> variants, HashSet<RunKey> requested)
     {
-        FinishedRun[] known;
-        lock (finished) known = [.. finished];
+        FinishedRun[] outcomes;
+        lock (finished) outcomes = [.. finished];
         HashSet<RunKey> simulated = [.. runs.Select(run => run.Key)];
         IEnumerable<PlannedRun> unselected = Plan.Where(run =>
             run.Scenario.NameInFile.Equals(scenario.NameInFile, Ordinal) && !simulated.Contains(run.Key));
-        known = [.. known, .. FinishedRun.Violations(unselected, Folder.Records)];
-        var on = OnRecord.Of(scenario, variants, Plan, Folder.Records.Find, known, asked);
-        if (on.Completed.Count > 0 || (PublishesFailures && on.Failures.Count > 0)) return on;
-        if (on.Violated.Count > 0) Terminal.Head(Evaluation.CommonOutcome(on, StudyKind.Single).Result);
+        outcomes = [.. outcomes, .. FinishedRun.Violations(unselected, Folder.Records)];
+        var loaded = OnRecord.LoadWithVariants(scenario, variants, Plan, Folder.Records.Find, outcomes, requested);
+        if (loaded.Completed.Count > 0 || (PublishesFailures && loaded.Failures.Count > 0)) return loaded;
+        if (loaded.Violated.Count > 0) Terminal.Head(Evaluation.CommonOutcome(loaded, StudyKind.Single).Result);
         return null;
     }
 
     private int Conclude()
     {
-        foreach (FinishedRun done in finished)
+        foreach (FinishedRun result in finished)
         {
-            if (done.Failure is not { IsResult: true } || !IsKnownToBreak(done.Run)) Tell(done);
+            if (result.Failure is not { IsResult: true } || !IsKnownToBreak(result.Run)) PrintFailure(result);
         }
 
         if (options.Engine != QueueKind.Wheel)
         {
-            int agree = finished.Count(done => done.Failure is null);
+            int agree = finished.Count(result => result.Failure is null);
             output.Write(FormattableString.Invariant(
                 $"\n{agree} of {Words.Count(finished.Count, "run has", "runs have")} ")
                 + $"the same digests on {options.Engine}\n");
@@ -298,31 +298,31 @@ public sealed partial class Batch(
 
         foreach (string line in complaints) error.Write(line + "\n");
         // Warn about records deleted or damaged since the simulation, because the reports silently omit them.
-        int gone = finished.Count(done => done.Failure is null && !Folder.Records.Has(done.Run.Id));
-        if (gone > 0)
-            error.Write(FormattableString.Invariant($"{options.Out}: {gone} cached runs were deleted or damaged ")
+        int missing = finished.Count(result => result.Failure is null && !Folder.Records.Has(result.Run.Id));
+        if (missing > 0)
+            error.Write(FormattableString.Invariant($"{options.Out}: {missing} cached runs were deleted or damaged ")
                 + "meanwhile; run the same command again\n");
         // Derive a status from the batch too, because commands such as audit and check have no ScenarioResult.
-        ResultStatus own = Failed.Any(done => !done.Failure!.IsLost) ? ResultStatus.InternalError
-            : Failed.Count > 0 || gone > 0 || Folder.HasFailed ? ResultStatus.Incomplete
+        ResultStatus batchStatus = Failed.Any(result => !result.Failure!.IsLost) ? ResultStatus.InternalError
+            : Failed.Count > 0 || missing > 0 || Folder.HasFailed ? ResultStatus.Incomplete
             : complaints.Count > 0 ? ResultStatus.CheckFailed : ResultStatus.Ok;
-        return FileResult.ExitCodeOf(Terminal.Results.Select(result => result.SelectedStatus).Append(own).Max());
+        return FileResult.ExitCodeOf(Terminal.Results.Select(result => result.SelectedStatus).Append(batchStatus).Max());
     }
 
-    private void Tell(FinishedRun done)
+    private void PrintFailure(FinishedRun result)
     {
-        if (done.Failure is not { } failure) return;
+        if (result.Failure is not { } failure) return;
         error.Write(failure.Line + "\n");
         if (!failure.IsLost)
         {
-            error.Write($"  repeat: {ReplayLine(done.Run)}\n");
-            error.Write($"  timeline: {TimelineLine(done.Run)}\n");
+            error.Write($"  repeat: {ReplayLine(result.Run)}\n");
+            error.Write($"  timeline: {TimelineLine(result.Run)}\n");
         }
 
-        if (ViolationOf(done) is not null)
+        if (ViolationOf(result) is not null)
         {
-            error.Write($"  minimal scenario: {ShrinkLine(done.Run)}\n");
-            error.Write($"  saved in: {Folder.Records.ViolationPathOf(done.Run.Id)}\n");
+            error.Write($"  minimal scenario: {ShrinkLine(result.Run)}\n");
+            error.Write($"  saved in: {Folder.Records.ViolationPathOf(result.Run.Id)}\n");
         }
 
         error.Write(failure.Trace);
@@ -341,9 +341,9 @@ public sealed partial class Batch(
 
     /// <summary>The violation to store for a failed run; null unless the simulation itself detected the failure.
     /// </summary>
-    private Violation? ViolationOf(FinishedRun done) => done.Failure is { Digest: { } digest }
-        ? new Violation(done.Run.Id, done.Run.Key, done.Failure.Line, digest, ReplayLine(done.Run))
-        { IsInternalError = !done.Failure.IsResult }
+    private Violation? ViolationOf(FinishedRun result) => result.Failure is { Digest: { } digest }
+        ? new Violation(result.Run.Id, result.Run.Key, result.Failure.Line, digest, ReplayLine(result.Run))
+        { IsInternalError = !result.Failure.IsResult }
         : null;
 
     private string ReplayLine(PlannedRun run) =>

@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Running;
 internal sealed class CachedRuns(RecordStore store, RunOptions options, Progress? progress = null) : IRunSource
 {
     /// <summary>CPU time of the worker processes.</summary>
-    public TimeSpan CpuBeside { get; private set; }
+    public TimeSpan WorkerCpu { get; private set; }
 
     /// <inheritdoc cref="Execution.Between"/>
     public Action? Between { get; init; }
@@ -22,11 +22,11 @@ internal sealed class CachedRuns(RecordStore store, RunOptions options, Progress
         {
             Between = Between,
         };
-        execution.Run(runs, done =>
+        execution.Run(runs, result =>
         {
-            finished(done);
-            progress?.Finished(done);
+            finished(result);
+            progress?.Finished(result);
         }, share => progress?.Within(share), cancel);
-        CpuBeside += execution.CpuBeside;
+        WorkerCpu += execution.CpuBeside;
     }
 }

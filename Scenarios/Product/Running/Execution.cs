@@ -204,7 +204,7 @@ public sealed partial class RunWork(
     public static RunWork Of(WorkOrder order)
     {
         Source source = JsonSerializer.Deserialize(order.Text, RunsJson.Default.Source)!;
-        var file = ScenarioFile.Unscreened(Closure.Unpack(source.Files), source.Others);
+        var file = ScenarioFile.ParseUnscreened(Closure.Unpack(source.Files), source.Others);
         return new RunWork([], source.IsWatched) { File = file };
     }
 

@@ -18,7 +18,7 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
     /// </summary>
     private const long MostBytes = 256 * 1024 * 1024;
 
-    private readonly ConcurrentDictionary<string, Kept> kept = new();
+    private readonly ConcurrentDictionary<string, Entry> entries = new();
     private long uses;
     private int simulated;
 
@@ -27,28 +27,29 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
     /// <summary>The number of runs simulated so far.</summary>
     public int Simulated => simulated;
 
-    public RunRecord? Find(PlannedRun run) => !kept.TryGetValue(run.Id, out Kept? known) ? store?.Find(run)
-        : Use(known).Failure is null ? RecordText.Read(known.Bytes, run.Key) : null;
+    public RunRecord? Find(PlannedRun run) => !entries.TryGetValue(run.Id, out Entry? entry) ? store?.Find(run)
+        : MarkUsed(entry).Failure is null ? RecordText.Read(entry.Bytes, run.Key) : null;
 
     /// <summary>Why a finished run has no record; null if it has one, or has not finished.</summary>
-    public Failure? FailureOf(PlannedRun run) => kept.GetValueOrDefault(run.Id)?.Failure;
+    public Failure? FailureOf(PlannedRun run) => entries.GetValueOrDefault(run.Id)?.Failure;
 
     /// <summary>Stores a failure from another run source, so that the run is not repeated.</summary>
-    public void Keep(PlannedRun run, Failure failure) => kept.TryAdd(run.Id, Use(new Kept([], failure)));
+    public void KeepFailure(PlannedRun run, Failure failure) =>
+        entries.TryAdd(run.Id, MarkUsed(new Entry([], failure)));
 
     /// <summary>Copies a run's record to the store.</summary>
     public void Cache(PlannedRun run)
     {
-        if (kept.GetValueOrDefault(run.Id) is { Failure: null } known) store?.Publish(run.Id, known.Bytes);
+        if (entries.GetValueOrDefault(run.Id) is { Failure: null } entry) store?.Publish(run.Id, entry.Bytes);
     }
 
     public void Simulate(
         ScenarioFile file, IReadOnlyList<PlannedRun> runs, Action<FinishedRun> finished, CancellationToken cancel)
     {
         long bytes = 0;
-        foreach ((string id, Kept known) in kept.ToArray().OrderByDescending(one => one.Value.Used))
+        foreach ((string id, Entry entry) in entries.ToArray().OrderByDescending(pair => pair.Value.LastUse))
         {
-            if ((bytes += known.Bytes.Length) > MostBytes) kept.TryRemove(id, out _);
+            if ((bytes += entry.Bytes.Length) > MostBytes) entries.TryRemove(id, out _);
         }
 
         // Simulate a run only once if several parameter sets share it.
@@ -56,7 +57,7 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
         WorkerPool.Share(new int[threads], distinct.Length, (_, i, stop) =>
         {
             PlannedRun first = distinct[i].First();
-            bool isKnown = kept.ContainsKey(first.Id) || store?.Find(first) is not null;
+            bool isKnown = entries.ContainsKey(first.Id) || store?.Find(first) is not null;
             Failure? failure = isKnown ? FailureOf(first) : Simulate(first, stop);
             foreach (PlannedRun run in distinct[i]) finished(new FinishedRun(run, 0, failure, isKnown, TimeSpan.Zero));
             return true;
@@ -70,18 +71,18 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
         Interlocked.Increment(ref simulated);
         // Do not cache a transient failure, such as running out of memory: a retry may succeed.
         if (reply.Failure is not { IsLost: true })
-            kept[run.Id] = Use(new Kept(Encoding.ASCII.GetBytes(reply.Result + "\n"), reply.Failure));
+            entries[run.Id] = MarkUsed(new Entry(Encoding.ASCII.GetBytes(reply.Result + "\n"), reply.Failure));
         return reply.Failure;
     }
 
-    private Kept Use(Kept known)
+    private Entry MarkUsed(Entry entry)
     {
-        known.Used = Interlocked.Increment(ref uses);
-        return known;
+        entry.LastUse = Interlocked.Increment(ref uses);
+        return entry;
     }
 
-    private sealed record Kept(byte[] Bytes, Failure? Failure)
+    private sealed record Entry(byte[] Bytes, Failure? Failure)
     {
-        public long Used { get; set; }
+        public long LastUse { get; set; }
     }
 }

@@ -44,8 +44,8 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
             HasSummary = true,
             PublishesFailures = true,
         };
-        IReadOnlyList<PlannedRun> asked = options.Selection.Of(batch.Plan);
-        ILookup<bool, PlannedRun> chosen = asked.ToLookup(run =>
+        IReadOnlyList<PlannedRun> selected = options.Selection.Of(batch.Plan);
+        ILookup<bool, PlannedRun> chosen = selected.ToLookup(run =>
             Search is not null && run.Scenario is { Tune: not null, World: null }
             && options.Selection is { Set: null, Seed: null });
         PlannedRun[] runs = [.. chosen[false]];
@@ -55,8 +55,8 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
         int code = ExitCode.Ok;
         if (runs.Length > 0)
         {
-            foreach (OnRecord on in batch.Simulate(runs, cancel, early: Answer)) Answer(on);
-            if (!batch.IsStopped && options.OnResult is { } told) results.ForEach(told);
+            foreach (OnRecord scenarioRuns in batch.Simulate(runs, cancel, onCompleted: Answer)) Answer(scenarioRuns);
+            if (!batch.IsStopped && options.OnResult is { } onResult) results.ForEach(onResult);
             code = batch.Finish();
         }
 
@@ -72,7 +72,7 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
 
         return code;
 
-        void Answer(OnRecord on) => batch.Export(Evaluation.Of(on));
+        void Answer(OnRecord scenarioRuns) => batch.Export(Evaluation.Evaluate(scenarioRuns));
     }
 
     private int RunShard(ScenarioFile file, Shard shard, CancellationToken cancel)
@@ -182,12 +182,12 @@ public sealed class Interruption : IDisposable
 internal static class Cost
 {
     /// <summary>Formats the line.</summary>
-    /// <param name="here">CPU time of this process.</param>
-    /// <param name="beside">CPU time of the worker processes.</param>
+    /// <param name="ownCpu">CPU time of this process.</param>
+    /// <param name="workerCpu">CPU time of the worker processes.</param>
     /// <param name="elapsed">Wall-clock time; null to leave it out.</param>
-    public static string Line(List<FinishedRun> finished, TimeSpan here, TimeSpan beside, TimeSpan? elapsed)
+    public static string Line(List<FinishedRun> finished, TimeSpan ownCpu, TimeSpan workerCpu, TimeSpan? elapsed)
     {
-        double cpu = (here + beside).TotalSeconds;
+        double cpu = (ownCpu + workerCpu).TotalSeconds;
         int reused = finished.Count(run => run.IsReused);
         long messages = finished.Sum(run => run.Deliveries);
         return FormattableString.Invariant(

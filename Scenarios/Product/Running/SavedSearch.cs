@@ -98,7 +98,7 @@ internal sealed record SavedSearch(
 
     /// <summary>Loads the cached runs of the proposed and original parameter sets.</summary>
     public OnRecord In(RecordStore store) =>
-        OnRecord.Of(Proposals.Scenarios[0], Proposals.Scenarios.Skip(1), Runs, store.Find,
+        OnRecord.LoadWithVariants(Proposals.Scenarios[0], Proposals.Scenarios.Skip(1), Runs, store.Find,
             [.. FinishedRun.Violations(Runs, store)], null);
 
     /// <summary>The file's first line: format and input hash. The hash ignores comments and other scenarios.</summary>

@@ -24,7 +24,7 @@ internal sealed class ScenarioQueue(
     private Queue<string>? awaited;
     private bool isServing;
 
-    public void Finished(PlannedRun run)
+    public void MarkFinished(PlannedRun run)
     {
         lock (gate)
         {
@@ -42,7 +42,7 @@ internal sealed class ScenarioQueue(
     }
 
     /// <summary>The scenarios not yet evaluated. Read only after the workers have ended.</summary>
-    public IEnumerable<Scenario> Rest => waiting;
+    public IEnumerable<Scenario> Remaining => waiting;
 
     private Scenario? Take(bool isServer)
     {

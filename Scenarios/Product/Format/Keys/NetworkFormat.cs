@@ -141,8 +141,8 @@ public static class NetworkFormat
         foreach ((YamlScalar name, IReadOnlyList<(YamlScalar Region, long Share)> shares) in at.Or(RolePlacement, []))
         {
             Role role = Choices.Of("a role", NodesFormat.Roles).Read(name);
-            all.AddRange(shares.Select(one => (role, one.Region, one.Share)));
-            if (all.Where(one => one.Role == role).Sum(one => one.Share) is > StudyFormat.Everything and var sum)
+            all.AddRange(shares.Select(placed => (role, placed.Region, placed.Share)));
+            if (all.Where(placed => placed.Role == role).Sum(placed => placed.Share) is > StudyFormat.Everything and var sum)
                 throw name.At.Error(
                     $"the shares of {name.Text} nodes add up to {Scalars.Percent.TextOf(sum)}; write at most 100%");
         }

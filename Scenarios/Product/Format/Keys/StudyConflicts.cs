@@ -161,10 +161,10 @@ internal static class StudyConflicts
         if (sets.FirstOrDefault(set => set.Study is not null) is not { Study.At: var at } first) return;
         YamlScalar? factor = first.Levels.FirstOrDefault(level => InputList.Called(level.Key.Text)!.IsOfStudy)?.Key;
         InputPath? meant = factor is not null ? InputList.Called(factor.Text)
-            : InputList.All.FirstOrDefault(one => one.IsOfStudy && one.WrittenIn(first.Sections) is YamlScalar);
+            : InputList.All.FirstOrDefault(input => input.IsOfStudy && input.WrittenIn(first.Sections) is YamlScalar);
         string? samePath = meant?.Path.Replace(StudyFormat.Key.Key, OverrideLayer.Upgrade.Key);
         InputPath? scripted = InputList.All
-            .FirstOrDefault(one => one.IsScripted && (one.Field == meant?.Field || one.Path == samePath));
+            .FirstOrDefault(input => input.IsScripted && (input.Field == meant?.Field || input.Path == samePath));
         throw (factor?.At ?? at).Error((factor is null ? "a set overrides keys" : $"'{factor.Text}' is a factor")
             + " of an 'upgrade-study', and this scenario has none; "
             + (scripted is null ? WithoutStudy : $"for its 'upgrade', write '{scripted.Path}'"));
@@ -178,7 +178,7 @@ internal static class StudyConflicts
             if (scenario.Study is null)
                 throw other.Study!.At.Error($"'{other.Name.Text}' overrides keys of an 'upgrade-study', and this "
                     + "scenario has none; " + WithoutStudy);
-            Refuse(other.Study, key => OfStudy(key) is { SharedBecause: not null } or { OnlyInSets: not null },
+            Refuse(other.Study, key => FindStudyField(key) is { SharedBecause: not null } or { OnlyInSets: not null },
                 key => $"'{key}' cannot differ between conditions or assumptions, which all have the same arms, seeds "
                     + "and schedule; write it in the scenario's 'upgrade-study'");
         }
@@ -196,7 +196,7 @@ internal static class StudyConflicts
     public static void RefuseActivatedControl(WrittenStudy study)
     {
         if (study.Rollout.Never == StudyFormat.Everything
-            && study.Strategies.FirstOrDefault(one => one != StrategySetup.Rolling) is { } other)
+            && study.Strategies.FirstOrDefault(strategy => strategy != StrategySetup.Rolling) is { } other)
             throw study.At.Error($"with 'never: 100%' there is no rollout, which '{other.Name}' needs; write less, or "
                 + "for a control that does not upgrade, also 'strategies: [rolling]'");
     }
@@ -217,7 +217,7 @@ internal static class StudyConflicts
         YamlMapping keys => keys with
         {
             Entries = [.. keys.Entries.Where(entry => !isProtocol || !IsEmptyDerivedList(entry))
-                .Select(one => one with { Value = WithoutDerivedLists(one.Value, one.Key.Text is "protocol") })],
+                .Select(entry => entry with { Value = WithoutDerivedLists(entry.Value, entry.Key.Text is "protocol") })],
         },
         _ => node,
     };
@@ -238,12 +238,12 @@ internal static class StudyConflicts
         RefuseCounts(set);
         RefuseBehaviours(set);
         RefuseDerivedProtocol(set.Find("protocol"));
-        Refuse(set.Find(StudyFormat.InSet.Key), key => OfStudy(key)?.SharedBecause is not null,
-            key => $"'{key}' cannot differ between sets, as {OfStudy(key)!.SharedBecause}; write it in the scenario's "
+        Refuse(set.Find(StudyFormat.InSet.Key), key => FindStudyField(key)?.SharedBecause is not null,
+            key => $"'{key}' cannot differ between sets, as {FindStudyField(key)!.SharedBecause}; write it in the scenario's "
                 + "'upgrade-study'");
     }
 
-    private static Field? OfStudy(string key) => InputList.Called($"{StudyFormat.Key.Key}.{key}")?.Field;
+    private static Field? FindStudyField(string key) => InputList.Called($"{StudyFormat.Key.Key}.{key}")?.Field;
 
     private static void RefuseBehaviours(YamlMapping keys) => Refuse(keys.Find("pipeline"), key => key is "behaviours",
         _ => "in an 'upgrade-study' the images determine how nodes execute; remove 'behaviours', and write the "

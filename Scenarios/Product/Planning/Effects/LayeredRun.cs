@@ -15,7 +15,7 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet
 
     public IReadOnlyList<KeyLayer> Layers => layers;
 
-    private PlannedFacts Facts => field ??= new PlannedFacts(scenario.In(set), Plan.OfAnySeed(scenario, set),
+    private PlannedFacts Facts => field ??= new PlannedFacts(scenario.In(set), Plan.CreateSpecForAnySeed(scenario, set),
         scenario.Inputs!.Text is { Study: not null } text && own is not null
             ? StudyFormat.Key.Read(Overrides.Study(text, own, scenario.VariantLayers.Above))
             : null);

@@ -31,7 +31,7 @@ internal static class SwitchRules
     private static IEnumerable<Note> OfImages(PlannedRun run, Scenario scenario)
     {
         if (!run.Spec.HasImageSwitches) yield break;
-        PlannedFacts facts = new(scenario, Plan.OfAnySeed(run.Scenario, run.Set), study: null);
+        PlannedFacts facts = new(scenario, Plan.CreateSpecForAnySeed(run.Scenario, run.Set), study: null);
         foreach ((int index, WrittenImage image) in scenario.Upgrade!.ImageTexts.Index())
         {
             string place = $"image '{image.Image.Name}'";

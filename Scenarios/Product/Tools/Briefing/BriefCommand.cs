@@ -172,7 +172,7 @@ public sealed class BriefCommand(
             TellsPage = false,
             IsContinued = isContinued,
         };
-        foreach (ScenarioOutcome outcome in batch.Simulate(batch.Plan, cancel).Select(on => Evaluation.Of(on)))
+        foreach (ScenarioOutcome outcome in batch.Simulate(batch.Plan, cancel).Select(on => Evaluation.Evaluate(on)))
         {
             results.Add(outcome);
             batch.Page.Add(outcome);

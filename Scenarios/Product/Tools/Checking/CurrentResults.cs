@@ -102,13 +102,13 @@ internal sealed class CurrentResults(
             if (SavedSearch.Find(run.Out, file, on.Scenario) is { } search
                 && search.Runs.Any(one => batch.Folder.Records.Has(one.Id)))
             {
-                Page.Add(Evaluation.Of(search.In(batch.Folder.Records)), search);
+                Page.Add(Evaluation.Evaluate(search.In(batch.Folder.Records)), search);
                 searches.Add($"{search.Name}: only the sets in the file are checked; the report keeps the result of "
                     + "the last 'tune' search");
                 continue;
             }
 
-            Page.Add(Evaluation.Of(on));
+            Page.Add(Evaluation.Evaluate(on));
             if (on.Scenario.Tune is not null) searches.Add(SavedSearch.Missing(run.Out, file, on.Scenario));
         }
 

@@ -111,8 +111,9 @@ internal sealed class NewSeeds(
     /// </summary>
     private static Dictionary<RunKey, RunRecord> Complete(Batch batch, PlannedRun[] chosen, RecordStore records)
     {
-        IEnumerable<Scenario> variants = batch.VariantRuns(chosen).Select(planned => planned.Scenario).Distinct();
-        var on = OnRecord.Of(chosen[0].Scenario, variants, batch.Plan, records.Find, finished: [], asked: null);
+        IEnumerable<Scenario> variants = batch.FindVariantRuns(chosen).Select(planned => planned.Scenario).Distinct();
+        var on = OnRecord.LoadWithVariants(
+            chosen[0].Scenario, variants, batch.Plan, records.Find, finished: [], asked: null);
         return on.Completed.Select(new RunCompletion(on.EvaluationPlan).AddBaselineMetrics)
             .ToDictionary(one => one.Run.Key, one => one.Record);
     }

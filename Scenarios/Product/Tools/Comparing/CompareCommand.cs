@@ -94,9 +94,9 @@ public sealed class CompareCommand(
         foreach (OnRecord all in batch.Simulate(runs, cancel))
         {
             IReadOnlyList<string> names = sets[all.Scenario];
-            OnRecord on = Ordered(compare.Sets is null ? all : all.OfSets(names, batch.Plan), names);
+            OnRecord on = Ordered(compare.Sets is null ? all : all.SelectSets(names, batch.Plan), names);
             if (all.Completed.Count > 0 && on.Completed.Count == 0) continue;
-            ScenarioOutcome outcome = Evaluation.Of(all, _ => Compared(all, on));
+            ScenarioOutcome outcome = Evaluation.Evaluate(all, _ => Compared(all, on));
             next = compare.MostSeeds is { } most
                 ? Contests(outcome).Max(one => one.Judged?.NextSeeds(most) ?? SeedsToFindBest(one.Result, most))
                 : null;
@@ -146,8 +146,8 @@ public sealed class CompareCommand(
     private ScenarioOutcome Compared(OnRecord all, OnRecord on)
     {
         JudgedStudy judged = on.JudgedWith(metrics ?? []);
-        HashSet<MetricDefinition> listed = ReportFiles.Listed(judged);
-        ScenarioOutcome outcome = Evaluation.OfSets(on, judged, metrics);
+        HashSet<MetricDefinition> listed = ReportFiles.ListMetrics(judged);
+        ScenarioOutcome outcome = Evaluation.EvaluateSets(on, judged, metrics);
         string state = outcome.Result.HasUntestedSet ? "More seeds cannot decide."
             : outcome.Result.Unchanged.NoSetCanDiffer ? "No seed can make the sets differ."
             : Contests(outcome).Any(one => one.Judged!.IsHopeless)

@@ -94,7 +94,7 @@ internal sealed class ModelVariants
     public static void TellCost(PlannedRun[] runs, Batch batch, RunOptions options, TextWriter output)
     {
         RecordStore known = RecordStore.In(options.Out, _ => { });
-        PlannedRun[] missing = [.. runs.Concat(batch.VariantRuns(runs)).Where(run => !known.Has(run.Id))];
+        PlannedRun[] missing = [.. runs.Concat(batch.FindVariantRuns(runs)).Where(run => !known.Has(run.Id))];
         if (missing.Length == 0) return;
         output.Write($"{runs[0].Scenario.Name}: {Words.Count(missing.Length, "run")} to simulate, "
             + $"{LikelyTime.Text(missing, options.Workers)}\n");

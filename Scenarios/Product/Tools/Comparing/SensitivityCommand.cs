@@ -73,7 +73,7 @@ public sealed class SensitivityCommand(RunOptions options, TextWriter output, Te
             if (!isLast) ModelVariants.TellCost(runs, batch, options, output);
             foreach (OnRecord on in batch.Simulate(runs, cancel))
             {
-                if (isLast) batch.Export(Evaluation.Of(on, _ => VariantEvaluation.Sensitivity(on, variants)));
+                if (isLast) batch.Export(Evaluation.Evaluate(on, _ => VariantEvaluation.Sensitivity(on, variants)));
                 else variants.AddExtremes(variants.Listed(variants.StudyOf(on)));
             }
 
@@ -125,7 +125,7 @@ public sealed class RobustnessCommand(RunOptions options, TextWriter output, Tex
         PlannedRun[] runs = [.. batch.Plan.Where(run => run.Scenario.Name.Equals(scenario.Name, Ordinal))];
         ModelVariants.TellCost(runs, batch, options, output);
         foreach (OnRecord on in batch.Simulate(runs, cancel))
-            batch.Export(Evaluation.Of(on, _ => VariantEvaluation.Robustness(on, varied)));
+            batch.Export(Evaluation.Evaluate(on, _ => VariantEvaluation.Robustness(on, varied)));
         return batch.Finish();
     }
 }

@@ -65,7 +65,7 @@ public sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, Inp
         foreach (OnRecord on in batch.Simulate(batch.Plan, cancel))
         {
             runs = on.Measured;
-            ScenarioOutcome outcome = Evaluation.Of(on);
+            ScenarioOutcome outcome = Evaluation.Evaluate(on);
             ScenarioResult frame = Evaluation.CommonOutcome(on, StudyKind.Single).Result;
             Statement said = ResultText.Of(flags is null ? frame : outcome.Result, batch.Terminal.Context);
             if (flags is not null) difference = [said.Answer, .. said.Details, .. said.Drawbacks];

@@ -59,7 +59,7 @@ public sealed class RecoverCommand(
                 else if (isAway) viewSeconds[(set.Key, isAway)] = double.PositiveInfinity;
             }
 
-            if (!isAway) batch.Page.Add(Evaluation.Of(on));
+            if (!isAway) batch.Page.Add(Evaluation.Evaluate(on));
         }
 
         int code = batch.Finish();

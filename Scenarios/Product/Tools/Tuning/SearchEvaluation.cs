@@ -34,7 +34,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         TrialRuns trials = new(tuned, source, isWatched: true, cancel) { Made = log.AddTrial };
         IReadOnlyList<(string Name, Point Set)> found = new Proposer(tuned, trials).Find();
         ScenarioFile proposals = tuned.WithProposals(found);
-        var on = OnRecord.Of(proposals, proposals.Scenarios[0], source, cancel);
+        var on = OnRecord.Simulate(proposals, proposals.Scenarios[0], source, cancel);
         return on.Completed.Count == 0 ? Evaluation.CommonOutcome(on, StudyKind.Tune)
             : new SearchEvaluation(tuned, proposals, found, source, isWatched: true, cancel) { Log = log }.Of(on);
     }
@@ -45,7 +45,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
     public ScenarioOutcome Of(OnRecord on)
     {
         JudgedStudy judged = on.Judged;
-        ScenarioOutcome outcome = Evaluation.OfSets(on, judged.WithDefaultMetric());
+        ScenarioOutcome outcome = Evaluation.EvaluateSets(on, judged.WithDefaultMetric());
         Log.Add("confirmation", on);
         return outcome with
         {
@@ -157,7 +157,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
             && scenario.Seeds.Take(TuneBudget.WorldSeeds).Contains(run.Spec.Seed))];
         FinishedRun[] broken = TrialRuns.Violated(source.Simulate(file, runs, cancel));
         Scenario[] scenarios = [.. runs.Select(run => run.Scenario).Distinct()];
-        OnRecord on = OnRecord.Of(scenarios[0], scenarios[1..], runs, source.Find, broken, asked: null);
+        OnRecord on = OnRecord.LoadWithVariants(scenarios[0], scenarios[1..], runs, source.Find, broken, asked: null);
         return on.Completed.Count == 0 ? null : on;
     }
 

@@ -68,7 +68,7 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
         SearchEvaluation evaluation =
             new(tuned, proposals, found, TrialRuns.Cached(options, null), options.IsWatched, cancel) { Log = log };
         foreach (OnRecord on in batch.Simulate([.. batch.Plan.Where(run => run.Scenario.World is null)], cancel))
-            batch.Attempt(() => Report(batch, Evaluation.Of(on, evaluation.Of), path));
+            batch.Attempt(() => Report(batch, Evaluation.Evaluate(on, evaluation.Of), path));
         int code = batch.Finish();
         PageFile = batch.PageFile;
         options.Reports.Add(batch.Page);
@@ -114,7 +114,8 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
         // Also save the result in the report folder of the user's scenario file, because a later command on the
         // proposals file overwrites the proposals' reports.
         string own = batch.Folder.Write(
-            options.File, outcome with { Runs = [] }, ReportFiles.Markdown, ReportFiles.Json, ReportFiles.TidyTables);
+            options.File, outcome with { Runs = [] },
+            ReportFiles.WriteMarkdown, ReportFiles.WriteJson, ReportFiles.WriteTidyTables);
         if (options.IsShort) output.Write("\n");
         string others = NamedFiles.In(batch.Files.Last, outcome).Figures is [] ? "other" : "figures and other";
         output.Write($"Results: {own} (summary.md, result.json, {NamedFiles.In(own, outcome).Text}); {others} files: "

@@ -44,7 +44,7 @@ internal sealed class StoredReports(
     {
         (Measurement[] runs, StoredScenario? scenario, _) = version;
         ScenarioOutcome? own = scenario is { Runs: var on } && on.Completed.Count + on.Failures.Count > 0
-            ? Evaluation.Of(on)
+            ? Evaluation.Evaluate(on)
             : null;
         // Prefer runs evaluated with their scenario file: some divergence metrics need the time window that it sets.
         Dictionary<RunKey, Measurement> evaluated = (own?.On!.Others.Prepend(own.On) ?? [])
@@ -113,10 +113,10 @@ internal sealed class StoredReports(
         shown.Write($"\nFrom {scenario.File}{(scenario.Source is null ? ", as it was simulated" : "")}:\n");
         PlanNotes.Tell(own.On!.Completed.Select(run => run.Run), shown);
         new TerminalExporter(shown, columns: null).Export(own);
-        ReportFiles.Json(own, Reports(name, version, gaps, scenario.File));
+        ReportFiles.WriteJson(own, Reports(name, version, gaps, scenario.File));
         ReportFolder reports = Reports(name, version, gaps);
-        ReportFiles.Markdown(own, reports);
-        ReportFiles.Csv(own, reports);
+        ReportFiles.WriteMarkdown(own, reports);
+        ReportFiles.WriteCsv(own, reports);
         if (own.Runs.Count > 0) shown.Write($"Report: {WritePage(own, scenario.File, reports)}\n");
         if (!hasOtherSeeds) return;
         reports.Text("runs.csv", text => reports.Csv.Runs(text, runs));
@@ -152,19 +152,19 @@ internal sealed class StoredReports(
             return;
         }
 
-        ScenarioOutcome outcome = Evaluation.OfStored(RunCompletion.CompleteUnplanned(runs, reports.Compression),
+        ScenarioOutcome outcome = Evaluation.EvaluateStored(RunCompletion.CompleteUnplanned(runs, reports.Compression),
             scenario?.Runs.Scenario.Criteria ?? names.CriteriaOf(name) ?? Criteria.Usual);
-        SummaryTable table = ReportFiles.TableOf(outcome.Judged!);
+        SummaryTable table = ReportFiles.CreateMetricTable(outcome.Judged!);
         if (reports.Compression is { Factor: var factor })
             table = table with
             {
                 Title = FormattableString.Invariant($"{table.Title}. Times are simulated, with operator time ")
                     + FormattableString.Invariant($"compressed {factor}-fold; ") + "the answer has real times",
             };
-        ReportFiles.Markdown(outcome with { Tables = [table] }, reports);
-        ReportFiles.Csv(outcome, reports);
+        ReportFiles.WriteMarkdown(outcome with { Tables = [table] }, reports);
+        ReportFiles.WriteCsv(outcome, reports);
         outcome = WithGaps(outcome, reports.NotStored);
-        if (scenario is null) ReportFiles.Json(outcome, reports);
+        if (scenario is null) ReportFiles.WriteJson(outcome, reports);
         if (!isShown) return;
         output.Write("\n");
         if (scenario is null) new TerminalExporter(output, columns: null).Export(outcome);

@@ -81,7 +81,7 @@ internal sealed class StoredScenarioFiles
     }
 
     private ScenarioFile Read(Closure closure, IReadOnlyList<string> others) =>
-        isOfRelease020 ? ScenarioFile.OfRelease020(closure, others) : ScenarioFile.Of(closure, others: others);
+        isOfRelease020 ? ScenarioFile.ParseAsRelease020(closure, others) : ScenarioFile.Of(closure, others: others);
 
     /// <summary>The unpacked bundles that the results folder belongs to.</summary>
     private static IEnumerable<(string Folder, Bundle Bundle)> Bundles(string results)

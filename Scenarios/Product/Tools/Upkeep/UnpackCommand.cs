@@ -97,7 +97,7 @@ public sealed class UnpackCommand(string zip, TextWriter output)
         {
             Closure files = new(Path.Combine(folder, bundle.Scenario));
             WrittenSize.Refuse(YamlText.Parse(files.Root), 0, []);
-            return OwnRules.In(ScenarioFile.Unscreened(files, []).Scenarios);
+            return OwnRules.In(ScenarioFile.ParseUnscreened(files, []).Scenarios);
         }));
 
     private void Tell(Bundle bundle, string folder)

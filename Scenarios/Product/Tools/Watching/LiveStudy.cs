@@ -112,7 +112,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
         source.Simulate(draft.File, runs, done =>
         {
             if (done.Failure is { IsLost: true }) throw new WorkFailedException(done.Failure);
-            if (done.Failure is not null) records.Keep(done.Run, done.Failure);
+            if (done.Failure is not null) records.KeepFailure(done.Run, done.Failure);
             // Cache only the file's own runs on disk, so that moving a slider does not fill it.
             if (scenario.Has(done.Run)) records.Cache(done.Run);
             if (!Load(done.Run, cancel)) throw new IOException($"the record of {done.Run.Name} was deleted meanwhile");
@@ -147,7 +147,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
         shown = complete;
         PlannedRun[] runs = [.. seeds.Take(shown).SelectMany(some => some)];
         HashSet<RunKey> keys = [.. runs.Select(run => run.Key)];
-        var on = OnRecord.Of(draft.Scenario,
+        var on = OnRecord.LoadWithVariants(draft.Scenario,
             draft.Plan.Select(run => run.Scenario).Where(other => other != draft.Scenario).Distinct(), draft.Plan,
             run => keys.Contains(run.Key) ? finished[run.Key].Record : null,
             [.. runs.Select(run => new FinishedRun(run, 0, finished[run.Key].Failure, false, TimeSpan.Zero))], null);
@@ -158,7 +158,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
             // Show the edited set's numbers, even if another set is better.
             Subject = scenario.SubjectOf(draft),
         };
-        ScenarioOutcome outcome = Evaluation.Of(on);
+        ScenarioOutcome outcome = Evaluation.Evaluate(on);
         page.Add(outcome);
         return new LiveScreen(outcome.Result, ResultPage.Data(page.Beside([])), shown, seeds.Length);
     }

@@ -44,18 +44,18 @@ public sealed class AnswersAsReadyTests
         IReadOnlyList<PlannedRun> plan = Plan.Of(Written.Load(Three + Scenario("d", 4)));
         ScenarioQueue queue = new(plan.Select(run => run.Scenario), plan, plan);
         List<string> served = [];
-        queue.Finished(plan[1]);
+        queue.MarkFinished(plan[1]);
         queue.Serve(_ => Assert.Fail("a is not complete"));
-        queue.Finished(plan[0]);
+        queue.MarkFinished(plan[0]);
         queue.Serve(scenario =>
         {
             served.Add(scenario.Name);
             if (served.Count > 1) return;
-            queue.Finished(plan[2]);
+            queue.MarkFinished(plan[2]);
             queue.Serve(_ => Assert.Fail("another worker neither waits nor overtakes"));
         });
         Assert.That(served, Is.EqualTo((string[])["a", "b", "c"]));
-        Assert.That(queue.Rest.Select(scenario => scenario.Name), Is.EqualTo((string[])["d"]));
+        Assert.That(queue.Remaining.Select(scenario => scenario.Name), Is.EqualTo((string[])["d"]));
     }
 
     [Test]
@@ -66,10 +66,10 @@ public sealed class AnswersAsReadyTests
             + Scenario("c", 3)));
         ScenarioQueue queue = new(plan.Select(run => run.Scenario).Distinct(), plan, [plan[0], plan[2], plan[3]]);
         List<string> served = [];
-        queue.Finished(plan[0]);
+        queue.MarkFinished(plan[0]);
         queue.Serve(scenario => served.Add(scenario.Name));
         Assert.That(served, Is.Empty);
-        queue.Finished(plan[2]);
+        queue.MarkFinished(plan[2]);
         queue.Serve(scenario => served.Add(scenario.Name));
         Assert.That(served, Is.EqualTo((string[])["a", "b"]));
     }

@@ -123,7 +123,7 @@ public sealed class PeriodVerdictTests
     {
         var file = ScenarioFile.Of("s.yaml", Text($"decides: [{P50}]; conditions: [ {{ name: late, {Late} }} ]; "
             + $"sets: [ {{ name: a }}, {{ name: b, {LowGains} }} ]"));
-        OnRecord on = OnRecord.Of(file, file.Scenarios[0], new MemoryRuns(), default);
+        OnRecord on = OnRecord.Simulate(file, file.Scenarios[0], new MemoryRuns(), default);
         RobustnessResult robustness = RobustnessResult.Of(on.Robustness.Worlds, null);
         Assert.That(robustness.WorstCases.Select(one => one.Metric), Has.All.EqualTo($"{P50}:after"));
         Assert.That(RobustnessStatement.Tables(robustness).Single().Rows.Select(row => row[2]), Has.All.EndsWith(" s"));

@@ -32,27 +32,30 @@ public sealed class HarmTableTests
 
     private static readonly Dictionary<string, Func<Planted, string>> Kinds = new()
     {
-        ["comparison"] = runs => Answer(Evaluation.Of(runs.Of(Length, Decides, Sets))),
-        ["best baseline"] = runs => Answer(Evaluation.Of(
+        ["comparison"] = runs => Answer(Evaluation.Evaluate(runs.Of(Length, Decides, Sets))),
+        ["best baseline"] = runs => Answer(Evaluation.Evaluate(
             runs.Of(Length, Decides, "sets: [ { name: fast }, { name: slow, hotstuff-min-timeout: 2s } ]"))),
-        ["condition"] = runs => Answer(Evaluation.Of((runs with { Condition = "behind" }).Of(Length, Decides, Sets,
+        ["condition"] = runs => Answer(Evaluation.Evaluate(
+            (runs with { Condition = "behind" }).Of(Length, Decides, Sets,
             "conditions: [ { name: behind, epoch: { behind-schedule: 5s } } ]"))),
-        ["limits"] = runs => Answer(Evaluation.Of(runs.Of(Length, Limits, Sets))),
-        ["committees"] = runs => Answer(Evaluation.Of(
+        ["limits"] = runs => Answer(Evaluation.Evaluate(runs.Of(Length, Limits, Sets))),
+        ["committees"] = runs => Answer(Evaluation.Evaluate(
             runs.Of(Length, Limits, "sets: [ { name: slow }, { name: fast, consensus-nodes: 11 } ]"))),
-        ["map"] = runs => Answer(Evaluation.Of(runs.Of(Length, Sets, "map: { x: { name: offline, share: [0%, 25%], "
+        ["map"] = runs => Answer(Evaluation.Evaluate(runs.Of(Length, Sets,
+            "map: { x: { name: offline, share: [0%, 25%], "
             + "fault: { crash: { role: consensus }, during: 0s.. } }, y: { name: set, sets: [fast, slow] }, "
             + "outcome: { metric: wait-to-finality-p50, max: 2.5 } }"))),
         ["sensitivity"] = runs => Varied(runs, VariantEvaluation.Sensitivity),
         ["robustness"] = runs => Varied(runs, VariantEvaluation.Robustness),
         ["tune"] = Tuned,
-        ["upgrade study"] = runs => Answer(Evaluation.Of(runs.Of(Hcu, Decides, $"{Arms} ]"))),
-        ["sweep with a trend"] = runs => Answer(Evaluation.Of(runs.Of(Hcu, Decides, Sweep))),
-        ["flat sweep"] = runs => Answer(Evaluation.Of(runs.Of(Hcu, "decides: [diverged-execution-share]", Sweep))),
-        ["downtime"] = runs => Answer(Evaluation.Of(runs.Of(Hcu, $"{Arms} ]"))),
-        ["best in flow-go"] = runs => Answer(Evaluation.Of(runs.Of(Hcu,
+        ["upgrade study"] = runs => Answer(Evaluation.Evaluate(runs.Of(Hcu, Decides, $"{Arms} ]"))),
+        ["sweep with a trend"] = runs => Answer(Evaluation.Evaluate(runs.Of(Hcu, Decides, Sweep))),
+        ["flat sweep"] = runs =>
+            Answer(Evaluation.Evaluate(runs.Of(Hcu, "decides: [diverged-execution-share]", Sweep))),
+        ["downtime"] = runs => Answer(Evaluation.Evaluate(runs.Of(Hcu, $"{Arms} ]"))),
+        ["best in flow-go"] = runs => Answer(Evaluation.Evaluate(runs.Of(Hcu,
             Arms + ", { name: other, upgrade-study: { verifiers: like-execution, max-version: exact } } ]"))),
-        ["rule rollout"] = runs => Answer(Evaluation.Of(runs.Of("upgrade-study: { "
+        ["rule rollout"] = runs => Answer(Evaluation.Evaluate(runs.Of("upgrade-study: { "
             + "strategies: [rolling], rollout: { over: 1m }, change: { rules: { broadcast-qc: true } }, "
             + "recovery: runbook }"))),
         ["report and watch"] = Badge,
@@ -96,7 +99,7 @@ public sealed class HarmTableTests
     [Test]
     public void Sets_that_share_a_harm_are_still_ranked([ValueSource(nameof(Codes))] string harm)
     {
-        ScenarioOutcome outcome = Evaluation.Of(new Planted(harm) { IsShared = true }.Of(Length, Decides, Sets));
+        ScenarioOutcome outcome = Evaluation.Evaluate(new Planted(harm) { IsShared = true }.Of(Length, Decides, Sets));
         Assert.That(outcome.Result.Decision!.Winners, Is.EqualTo(["fast"]));
         Assert.That(outcome.Result.Decision.Ranking.Select(set => set.Harms), Has.All.EqualTo((string[])[harm]));
         Assert.That(Answer(outcome), Does.Match($"fast is best.*({Words[harm]}).* every set"));
@@ -109,7 +112,7 @@ public sealed class HarmTableTests
     [TestCase(4UL, SetPlace.Winner)]
     [TestCase(5UL, SetPlace.SealsIncorrectly)]
     public void Significantly_more_incorrect_seals_disqualify(ulong seeds, SetPlace place) => Assert.That(
-        Evaluation.Of(new Planted("incorrect-seal") { Seeds = seeds }.Of(Length, Decides,
+        Evaluation.Evaluate(new Planted("incorrect-seal") { Seeds = seeds }.Of(Length, Decides,
             Sets[..^1] + ", { name: fast-too, hotstuff-min-timeout: 2s } ]")).Result.Decision!
             .PlaceOf("fast").Place, Is.EqualTo(place));
 
@@ -132,7 +135,7 @@ public sealed class HarmTableTests
     }
 
     private static string Badge(Planted runs) =>
-        SetBadge.Of(Evaluation.Of(runs.Of(Length, Decides, Sets)).Result, "fast").Text;
+        SetBadge.Of(Evaluation.Evaluate(runs.Of(Length, Decides, Sets)).Result, "fast").Text;
 
     /// <summary>Copies of one healthy run, with planted values.</summary>
     private sealed record Planted(string? Code)
@@ -154,7 +157,8 @@ public sealed class HarmTableTests
         {
             RunRecord healthy = Healthy.GetOrAdd(plan[0].Id, _ => new Lazy<RunRecord>(
                 () => RunWork.Simulate(plan[0], [], Seams.Default, CancellationToken.None))).Value;
-            return OnRecord.Of(plan[0].Scenario, plan.Select(run => run.Scenario).Distinct().Skip(1), plan,
+            return OnRecord.LoadWithVariants(
+                plan[0].Scenario, plan.Select(run => run.Scenario).Distinct().Skip(1), plan,
                 run => healthy with { Measurement = WithHealth(Changed(healthy.Measurement, run)) }, [], null);
         }
 

@@ -197,7 +197,7 @@ public sealed class UnchangedRunTests
     public void Until_decided_adds_no_seeds_for_sets_that_cannot_differ()
     {
         var file = ScenarioFile.Of("s.yaml", Text(Decides, "sets: [ { name: a }, { name: b } ]"));
-        var on = OnRecord.Of(file, file.Scenarios[0], new MemoryRuns(), cancel: default);
+        var on = OnRecord.Simulate(file, file.Scenarios[0], new MemoryRuns(), cancel: default);
         Assert.That(on.Judged.NextSeeds(most: 50), Is.Null);
     }
 

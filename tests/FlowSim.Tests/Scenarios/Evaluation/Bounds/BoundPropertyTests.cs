@@ -34,7 +34,7 @@ public sealed class BoundPropertyTests
         File.WriteAllText(job.Scenario, Job.Text([.. keys, $"expect: {entries}",
             "limits: [ { metric: block-rate, min: 0.1 }, { metric: symptoms, max: 0 } ]"]));
         var file = ScenarioFile.Load(job.Scenario);
-        var runs = OnRecord.Of(file, file.Scenarios[0], new MemoryRuns(), CancellationToken.None);
+        var runs = OnRecord.Simulate(file, file.Scenarios[0], new MemoryRuns(), CancellationToken.None);
         Measurement? run = runs.Measured.SingleOrDefault();
         Assert.That((run is null, run?.Halted is not null), Is.EqualTo((kind is "violating", kind is "halted")));
         foreach (MetricDefinition metric in MetricCatalogue.Known) AssertDirectly(metric, planned.Key, run);

@@ -246,7 +246,8 @@ public sealed class EveryInputTests
         try
         {
             Closure files = new(new InputFile("s.yaml", [], ""));
-            return Plan.Of(ScenarioFile.Of(files, FileFormat.Of(Parsed("format: 2")), scenario.With(Parsed(more)), []))
+            return Plan.Of(ScenarioFile.ParseDraft(
+                files, FileFormat.Of(Parsed("format: 2")), scenario.With(Parsed(more)), []))
                 [^1].Asked;
         }
         catch (ScenarioException refused)
