@@ -96,23 +96,24 @@ public sealed class CommandLine
             return FailedWrites.During(() =>
                 new CommandLine(output, error, columns, progress) { OnResult = onResult }.Run(args));
         }
-        catch (ScenarioException exception)
-        {
-            return PrintError(error, exception.Report(), ExitCode.BadInput);
-        }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
-        {
-            return PrintError(error, $"flowsim: reading or writing failed: {InputFile.OneLine(exception.Message)}",
-                ExitCode.InputOutputFailure);
-        }
         catch (Exception exception)
         {
-            Failure failure = exception is WorkFailedException work ? work.Failure : Failure.Of(exception);
-            if (failure.IsLost) return PrintError(error, failure.Line, ExitCode.InputOutputFailure);
-            if (failure.IsOfRule) return PrintError(error, $"{failure.Line}\n{failure.Trace}".TrimEnd(), ExitCode.BadInput);
-            string line = $"{failure.Line}; set {Failure.TraceVariable}=1 for a stack trace";
-            return PrintError(error, $"{line}\n{failure.Trace}".TrimEnd(), ExitCode.Inconsistent);
+            (string message, int code) = Describe(exception);
+            return PrintError(error, message, code);
         }
+    }
+
+    private static (string Message, int Code) Describe(Exception exception)
+    {
+        if (exception is ScenarioException mistake) return (mistake.Report(), ExitCode.BadInput);
+        if (exception is IOException or UnauthorizedAccessException)
+            return ($"flowsim: reading or writing failed: {InputFile.OneLine(exception.Message)}",
+                ExitCode.InputOutputFailure);
+        Failure failure = exception is WorkFailedException work ? work.Failure : Failure.Of(exception);
+        if (failure.IsLost) return (failure.Line, ExitCode.InputOutputFailure);
+        if (failure.IsOfRule) return ($"{failure.Line}\n{failure.Trace}".TrimEnd(), ExitCode.BadInput);
+        string line = $"{failure.Line}; set {Failure.TraceVariable}=1 for a stack trace";
+        return ($"{line}\n{failure.Trace}".TrimEnd(), ExitCode.Inconsistent);
     }
 
     /// <summary>The parsed command line as text that the user can paste to repeat it.</summary>
@@ -135,7 +136,8 @@ public sealed class CommandLine
 
     private int Run(IReadOnlyList<string> args)
     {
-        if (args.Count == 0) return PrintError(error, new Help(error, columns).TextOf(root).TrimEnd(), ExitCode.BadInput);
+        if (args.Count == 0)
+            return PrintError(error, new Help(error, columns).TextOf(root).TrimEnd(), ExitCode.BadInput);
         if (args is ["--version"])
         {
             output.Write($"{Build.Name}\n");
@@ -144,7 +146,9 @@ public sealed class CommandLine
 
         // Disable response files (@file), because a file name may begin with @.
         ParseResult parsed = root.Parse(args, new ParserConfiguration { ResponseFileTokenReplacer = null });
-        if (parsed.Errors.Count > 0) return Refuse($"flowsim: {DescribeUsageError(parsed)}");
+        if (parsed.Errors.Count > 0)
+            return PrintError(
+                error, ScenarioException.OneLine($"flowsim: {DescribeUsageError(parsed)}"), ExitCode.BadInput);
         int code = parsed.Invoke(new InvocationConfiguration
         {
             Output = output,
@@ -158,8 +162,6 @@ public sealed class CommandLine
         return code;
     }
 
-    private int Refuse(string line) => PrintError(error, ScenarioException.OneLine(line), ExitCode.BadInput);
-
     private string DescribeUsageError(ParseResult parsed)
     {
         if (parsed.UnmatchedTokens is not [string word, ..])
@@ -167,7 +169,7 @@ public sealed class CommandLine
         Command verb = parsed.CommandResult.Command;
         if (verb == root)
         {
-            IEnumerable<string> commands = root.Subcommands.Where(command => !command.Hidden).Select(command => command.Name);
+            var commands = root.Subcommands.Where(command => !command.Hidden).Select(command => command.Name);
             return $"unknown command '{word}'; {Nearest.Allowed(word, [.. commands, "--version", "--help"])}";
         }
 
@@ -195,8 +197,9 @@ public sealed class CommandLine
             until the result is conclusive, use 'compare'.
             """)
         {
-            file, filters.Scenario, filters.Tag, filters.Set, filters.Seed, filters.Seeds, simulation.Results, simulation.Workers,
-            simulation.Fresh, simulation.Unwatched, simulation.Engine, simulation.Figures, simulation.Details, shard, json.Option,
+            file, filters.Scenario, filters.Tag, filters.Set, filters.Seed, filters.Seeds, simulation.Results,
+            simulation.Workers, simulation.Fresh, simulation.Unwatched, simulation.Engine, simulation.Figures,
+            simulation.Details, shard, json.Option,
         };
         verb.SetAction(parsed =>
         {
@@ -204,20 +207,23 @@ public sealed class CommandLine
             {
                 OnResult = OnResult,
                 Shard = parsed.GetValue(shard) is { } part ? Shard.Read(part) : null,
-                // No separate progress stream for a shard, which logs to stdout, or for JSON without a terminal.
-                ProgressOutput = parsed.GetValue(shard) is not null
-                    || (parsed.GetValue(json.Option) && progress is { IsTerminal: false }) ? null : progress,
             };
+            // No separate progress stream for a shard, which logs to stdout, or for JSON without a terminal.
+            bool isPipedJson = parsed.GetValue(json.Option) && progress is { IsTerminal: false };
+            if (options.Shard is null && !isPipedJson) options = options with { ProgressOutput = progress };
             using Interruption interruption = new();
-            return json.Run(parsed, options, output, (effective, writer) => new RunCommand(effective, writer, error, columns)
-            {
-                Search = new TuneCommand(effective, writer, error, columns).Run,
-                CheckSearch = scenario => new TuneBudget(scenario).Refuse(),
-                HasDetails = !effective.IsShort,
-            }.Run(interruption.Token));
+            return json.Run(parsed, options, output,
+                (effective, writer) => CreateRunCommand(effective, writer).Run(interruption.Token));
         });
         return verb;
     }
+
+    private RunCommand CreateRunCommand(RunOptions options, TextWriter writer) => new(options, writer, error, columns)
+    {
+        Search = new TuneCommand(options, writer, error, columns).Run,
+        CheckSearch = scenario => new TuneBudget(scenario).Refuse(),
+        HasDetails = !options.IsShort,
+    };
 
     private Command CreateReplayVerb()
     {
@@ -245,7 +251,7 @@ public sealed class CommandLine
         {
             string? headersPath = parsed.GetValue(headers);
             if (headersPath is not null) HeaderLog.RefuseEnding(headersPath);
-            OneRun run = OneRun.Of(parsed.GetRequiredValue(file), filters.Of(parsed), parsed.GetRequiredValue(results));
+            var run = OneRun.Of(parsed.GetRequiredValue(file), filters.Of(parsed), parsed.GetRequiredValue(results));
             return Interruption.Guard(error, cancel =>
             {
                 ReplayCommand command = new(run, headersPath is null ? ProseWriter.Verbatim(output) : output, error);
@@ -272,39 +278,40 @@ public sealed class CommandLine
         {
             file, filters.Scenario, filters.Tag, filters.Set, filters.Seed, filters.Seeds, expand,
         };
-        verb.SetAction(parsed =>
-        {
-            Selection selection = filters.Of(parsed) with { IsAlone = true };
-            if (parsed.GetValue(expand) && selection is not { Set: null, Seed: null })
-                throw new ScenarioException("--expand prints whole scenarios; leave out --set and --seed");
-            if (parsed.GetValue(expand) && selection.Seeds is not null)
-                throw new ScenarioException("--expand prints the file's own seeds; leave out --seeds");
-            ScenarioFile loaded = ScenarioFile.Load(parsed.GetRequiredValue(file), selection);
-            IReadOnlyList<PlannedRun> plan = Plan.Sample(loaded, selection.Seed);
-            IReadOnlyList<PlannedRun> runs = selection.Of(plan);
-            if (parsed.GetValue(expand))
-            {
-                ProseWriter.Verbatim(output).Write(ExpandedFile.TextOf(loaded, runs.Select(run => run.Scenario)));
-                return ExitCode.Ok;
-            }
-
-            runs = [.. runs, .. OtherWorlds.Of(runs, plan)];
-            PlanText.Write(output, runs);
-            output.Write($"{LikelyTime.Text(runs, Environment.ProcessorCount)}\n");
-            foreach (Scenario scenario in runs.Select(run => run.Scenario).Distinct()
-                .Where(scenario => scenario is { Tune: not null, World: null }))
-            {
-                TuneBudget budget = new(scenario);
-                budget.Refuse();
-                output.Write($"search of {scenario.Name}: {budget.Text}; ");
-                output.Write($"{budget.Time(plan, Environment.ProcessorCount)}\n");
-            }
-
-            string what = selection is { Scenario: null, Tag: null } ? "The file" : "The selected part of the file";
-            output.Write($"{what} is valid.\n");
-            return ExitCode.Ok;
-        });
+        verb.SetAction(parsed => PrintPlan(
+            parsed.GetRequiredValue(file), filters.Of(parsed) with { IsAlone = true }, parsed.GetValue(expand)));
         return verb;
+    }
+
+    private int PrintPlan(string path, Selection selection, bool expands)
+    {
+        if (expands && selection is not { Set: null, Seed: null })
+            throw new ScenarioException("--expand prints whole scenarios; leave out --set and --seed");
+        if (expands && selection.Seeds is not null)
+            throw new ScenarioException("--expand prints the file's own seeds; leave out --seeds");
+        ScenarioFile file = ScenarioFile.Load(path, selection);
+        IReadOnlyList<PlannedRun> plan = Plan.Sample(file, selection.Seed);
+        IReadOnlyList<PlannedRun> runs = selection.Of(plan);
+        if (expands)
+        {
+            ProseWriter.Verbatim(output).Write(ExpandedFile.TextOf(file, runs.Select(run => run.Scenario)));
+            return ExitCode.Ok;
+        }
+
+        runs = [.. runs, .. OtherWorlds.Of(runs, plan)];
+        PlanText.Write(output, runs);
+        output.Write($"{LikelyTime.Text(runs, Environment.ProcessorCount)}\n");
+        foreach (Scenario scenario in runs.Select(run => run.Scenario).Distinct())
+        {
+            if (scenario is not { Tune: not null, World: null }) continue;
+            TuneBudget budget = new(scenario);
+            budget.Refuse();
+            output.Write($"search of {scenario.Name}: {budget.Text}; ");
+            output.Write($"{budget.Time(plan, Environment.ProcessorCount)}\n");
+        }
+
+        output.Write($"{(selection.HasAllScenarios ? "The file" : "The selected part of the file")} is valid.\n");
+        return ExitCode.Ok;
     }
 
     private Command CreateConformVerb()

@@ -21,7 +21,8 @@ internal static class Evaluation
         switch (runs.Scenario)
         {
             case { Map: { } map }:
-                return hasRuns ? Evaluate(runs, MapReport.Of(runs, map)) : CommonOutcome(runs, StudyKind.Map, ReportKind.Map);
+                if (hasRuns) return Evaluate(runs, MapReport.Of(runs, map));
+                return CommonOutcome(runs, StudyKind.Map, ReportKind.Map);
             case { ComparesSets: true } when hasRuns:
                 ScenarioOutcome sets = evaluateSets?.Invoke(runs) ?? EvaluateSets(runs, runs.Judged);
                 // An upgrade study that expands to a grid also gets the grid reports, for compatibility with 0.2.0.
@@ -56,15 +57,8 @@ internal static class Evaluation
             Problems = [.. result.Problems, .. reversals, .. runs.IsStudy ? [] : SetEvaluation.Overloads(judged)],
         };
         if (runs.IsStudy)
-        {
-            result = SetEvaluation.WithArms(result, judged, [.. runs.Scenario.Arms.Select(arm => arm with
-            {
-                IsInFlowGo = runs.Divergence?.Arms.FirstOrDefault(rates =>
-                    rates.Set == arm.Set)?.Drawback is null
-                    && !common.Result.SetsWithRules.Contains(arm.Set),
-            })]);
-        }
-
+            result = SetEvaluation.WithArms(result, judged,
+                [.. runs.Scenario.Arms.Select(arm => arm with { IsInFlowGo = IsInFlowGo(arm.Set) })]);
         result = result with
         {
             HaltRisk = HaltRiskResult.Of(result, judged),
@@ -79,6 +73,9 @@ internal static class Evaluation
             Costs = runs.Costs,
             Complaints = [.. common.Complaints, .. reversals.Select(problem => problem.Detail!)],
         };
+
+        bool IsInFlowGo(string set) => !common.Result.SetsWithRules.Contains(set)
+            && runs.Divergence?.Arms.FirstOrDefault(arm => arm.Set == set)?.Drawback is null;
     }
 
     /// <summary>Evaluates stored runs whose plan is unavailable: per-set metrics and halts only.</summary>
@@ -162,12 +159,10 @@ internal static class Evaluation
             NameParts = SweepFactors.NamePartsIn(scenario),
             Kind = kind,
             Nodes = scenario.Nodes.Count,
-            Networks = [.. byCondition.SelectMany(variant => variant.Scenario.NodeLists).Select(NetworkSize.From).Distinct()],
+            Networks =
+                [.. byCondition.SelectMany(variant => variant.Scenario.NodeLists).Select(NetworkSize.From).Distinct()],
             Seeds = runs.Completed.Select(run => run.Run.Spec.Seed).Distinct().Count(),
-            SeedsWithOutage = scenario.Strata is not null || scenario.Sets.All(set => scenario.In(set).Outages is null)
-                ? null : runs.Completed
-                .Where(run => EventScreen.FirstOutage(run.Run.Spec)?.Nanoseconds < run.Record.EndedAtNanoseconds)
-                .DistinctBy(run => run.Run.Spec.Seed).Count(),
+            SeedsWithOutage = CountSeedsWithOutage(runs),
             Runs = byCondition.Sum(variant => variant.Completed.Count),
             PlannedRuns = byCondition.Sum(variant => variant.Planned),
             Sets = [.. scenario.Sets.Select(set => set.Name)],
@@ -177,8 +172,8 @@ internal static class Evaluation
             Samples = [.. runs.Samples],
             OverriddenConditions = [.. runs.Cancelled],
             Unchanged = UnchangedSearch.Of(runs),
-            Caveats = [.. PlanCaveats.OfSelection(scenario), .. PlanCaveats.Of(byCondition.Concat(runs.In(scenario.Challenge))
-                .Select(variant => variant.Completed.Select(run => run.Run)))],
+            Caveats = [.. PlanCaveats.OfSelection(scenario), .. PlanCaveats.Of(byCondition
+                .Concat(runs.In(scenario.Challenge)).Select(variant => variant.Completed.Select(run => run.Run)))],
             IdleKeys = scenario.IdleKeys?.Value ?? [],
             IgnoredFlags = [.. scenario.IgnoredFlags.Concat(runs.Others.SelectMany(
                 variant => variant.Scenario.IgnoredFlags.Except(scenario.IgnoredFlags),
@@ -197,6 +192,16 @@ internal static class Evaluation
         });
     }
 
+    /// <summary>The seeds whose runs reached a random outage; null without outages, or with screened seeds.</summary>
+    private static int? CountSeedsWithOutage(OnRecord runs)
+    {
+        Scenario scenario = runs.Scenario;
+        if (scenario.Strata is not null || scenario.Sets.All(set => scenario.In(set).Outages is null)) return null;
+        return runs.Completed
+            .Where(run => EventScreen.FirstOutage(run.Run.Spec)?.Nanoseconds < run.Record.EndedAtNanoseconds)
+            .DistinctBy(run => run.Run.Spec.Seed).Count();
+    }
+
     /// <summary>The assumptions, with a row for each condition, and for each challenge that changes a study.</summary>
     private static IReadOnlyList<Premise> ListPremises(OnRecord runs)
     {
@@ -213,21 +218,27 @@ internal static class Evaluation
     /// <summary>Keeps one kind of problem from affecting the exit code. The problem is still reported.</summary>
     public static ScenarioResult Tolerating(ScenarioResult result, ProblemKind kind) => result with
     {
-        Problems = [.. result.Problems.Select(problem => problem.Kind == kind ? problem with { Status = ResultStatus.Ok } : problem)],
+        Problems = [.. result.Problems.Select(problem =>
+            problem.Kind == kind ? problem with { Status = ResultStatus.Ok } : problem)],
     };
 
-    private static ScenarioOutcome CreateGridOutcome(OnRecord runs) =>
-        runs.Scenario.OrderingArms.Count > 0 ? CommonOutcome(runs, StudyKind.Grid, ReportKind.Limitations)
-        : CommonOutcome(runs, runs.IsStudy ? StudyKind.Divergence : StudyKind.Grid,
+    private static ScenarioOutcome CreateGridOutcome(OnRecord runs)
+    {
+        if (runs.Scenario.OrderingArms.Count > 0) return CommonOutcome(runs, StudyKind.Grid, ReportKind.Limitations);
+        return CommonOutcome(runs, runs.IsStudy ? StudyKind.Divergence : StudyKind.Grid,
             runs.Scenario.Grid is null ? ReportKind.Divergence : ReportKind.Grid);
+    }
 
     /// <summary>The first run that diverged, halted, got stuck or deviated from its plan; null for none.</summary>
-    private static RunKey? FindTroubledRun(OnRecord runs) =>
-        runs.Divergence?.Arms.SelectMany(arm => arm.Cases).FirstOrDefault(found => found.Case.Divergence is not null)?.Run
-        ?? runs.Others.Prepend(runs).SelectMany(variant => variant.Measured)
-            .FirstOrDefault(run => Symptoms.Of(run).Count > 0)?.Key
-        ?? runs.Divergence?.Arms.SelectMany(arm => arm.Cases).FirstOrDefault(found => found.Case.IsStuck)?.Run
-        ?? runs.Measured.FirstOrDefault(run => run[SkippedActions.Count.Name] > 0)?.Key;
+    private static RunKey? FindTroubledRun(OnRecord runs)
+    {
+        IEnumerable<WindowedCase> cases = runs.Divergence?.Arms.SelectMany(arm => arm.Cases) ?? [];
+        IEnumerable<Measurement> allVariants = runs.Others.Prepend(runs).SelectMany(variant => variant.Measured);
+        return cases.FirstOrDefault(found => found.Case.Divergence is not null)?.Run
+            ?? allVariants.FirstOrDefault(run => Symptoms.Of(run).Count > 0)?.Key
+            ?? cases.FirstOrDefault(found => found.Case.IsStuck)?.Run
+            ?? runs.Measured.FirstOrDefault(run => run[SkippedActions.Count.Name] > 0)?.Key;
+    }
 
     private static IEnumerable<ResultProblem> FindReversals(OnRecord runs, JudgedStudy judged) =>
         from answer in judged.Challenged

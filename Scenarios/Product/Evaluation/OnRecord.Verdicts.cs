@@ -59,15 +59,20 @@ public sealed partial record OnRecord
     [
         // Expected downtime is weighted over all conditions, so it has no value for a single one. Show halts instead,
         // which a median downtime would hide.
-        .. metrics.Select(metric => Scenario.IsWeighted && metric == WindowMetrics.Downtime ? WindowMetrics.Halted : metric)
+        .. metrics
+            .Select(metric => Scenario.IsWeighted && metric == WindowMetrics.Downtime ? WindowMetrics.Halted : metric)
             .Distinct().Select(metric => CostStudy.Of(new RunsThere(Condition, Comparable), UnderConditions, metric)),
     ];
 
     /// <summary>The comparison of sets in the base case and every simulated model variant.</summary>
     public RobustnessStudy Robustness => RobustnessStudy.Of(
         RankingPeriods(PrimaryMetrics.First()).FirstOrDefault(PrimaryMetrics.First()),
-        [.. Others.Prepend(this).Where(variant => variant.Completed.Count > 0 && variant.OwnCriteria.Decides.Count > 0)
-            .Select(variant => variant.Sets).OrderBy(variant => Scenario.Conditions.ToList().IndexOf(variant.Condition))]);
+        [
+            .. from variant in Others.Prepend(this)
+               where variant.Completed.Count > 0 && variant.OwnCriteria.Decides.Count > 0
+               orderby Scenario.Conditions.ToList().IndexOf(variant.Condition)
+               select variant.Sets,
+        ]);
 
     /// <summary>
     /// The criteria for comparing parameter sets within this model variant. Downtime is not a primary metric if the

@@ -58,14 +58,16 @@ public sealed partial record OnRecord(
     /// <param name="find">Returns a run's record, or null.</param>
     /// <param name="finished">The runs that this command finished.</param>
     /// <param name="asked">The keys of the requested runs; null for all.</param>
-    internal static OnRecord LoadWithVariants(Scenario scenario, IEnumerable<Scenario> variantScenarios, IReadOnlyList<PlannedRun> plan,
-        Func<PlannedRun, RunRecord?> find, IReadOnlyList<FinishedRun> finished, IReadOnlySet<RunKey>? asked)
+    internal static OnRecord LoadWithVariants(Scenario scenario, IEnumerable<Scenario> variantScenarios,
+        IReadOnlyList<PlannedRun> plan, Func<PlannedRun, RunRecord?> find, IReadOnlyList<FinishedRun> finished,
+        IReadOnlySet<RunKey>? asked)
     {
         OnRecord[] variants = [.. variantScenarios.Select(other => LoadWithFailures(other, isWhole: false))];
-        return (LoadWithFailures(scenario, isWhole: true).AddExpectedDowntime(variants) with
+        OnRecord baseCase = LoadWithFailures(scenario, isWhole: true).AddExpectedDowntime(variants) with
         {
             Others = [.. variants.Select(variant => variant.AddExpectedDowntime(variants))],
-        }).AddVariantDivergence(plan);
+        };
+        return baseCase.AddVariantDivergence(plan);
 
         OnRecord LoadWithFailures(Scenario variant, bool isWhole) => Load(variant, plan, find, isWhole) with
         {
@@ -79,11 +81,11 @@ public sealed partial record OnRecord(
         Scenario scenario, IReadOnlyList<PlannedRun> plan, Func<PlannedRun, RunRecord?> find, bool isWhole)
     {
         PlannedRun[] planned = [.. plan.Where(run => run.Scenario == scenario)];
+        bool keepsViews = isWhole && ShowsViews(scenario), keepsTimeline = plan.Count <= TimelineLimit;
         List<(PlannedRun Run, RunRecord Record)> found = [];
         foreach (PlannedRun run in planned)
         {
-            if (find(run) is { } record)
-                found.Add((run, isWhole && ShowsViews(scenario) ? record : record.Compact(plan.Count <= TimelineLimit)));
+            if (find(run) is { } record) found.Add((run, keepsViews ? record : record.Compact(keepsTimeline)));
         }
 
         // Shard records lack per-view data. Drop it from all runs, so that no report is based on a subset.
@@ -129,18 +131,14 @@ public sealed partial record OnRecord(
     /// <param name="plan">All runs of its file.</param>
     internal OnRecord SelectSets(IReadOnlyList<string> sets, IReadOnlyList<PlannedRun> plan)
     {
-        CompletedRun[] runs = [.. Completed.Where(run => IsWanted(run.Run))];
-        return (this with
+        OnRecord selected = SelectRuns(key => sets.Contains(key.Set));
+        selected = selected with
         {
-            Whole = Whole ?? this,
-            Completed = runs,
-            Failures = [.. Failures.Where(result => IsWanted(result.Run))],
             Others = [.. Others.Select(variant => variant.SelectSets(sets, plan))],
             Divergence = Divergence is null ? null
-                : DivergenceEvaluation.Of([.. plan.Where(run => run.Scenario == Scenario)], runs),
-        }).AddVariantDivergence(plan);
-
-        bool IsWanted(PlannedRun run) => sets.Contains(run.Set.Name);
+                : DivergenceEvaluation.Of([.. plan.Where(run => run.Scenario == Scenario)], [.. selected.Completed]),
+        };
+        return selected.AddVariantDivergence(plan);
     }
 
     /// <summary>
@@ -156,7 +154,8 @@ public sealed partial record OnRecord(
     private OnRecord AddVariantDivergence(IReadOnlyList<PlannedRun> plan)
     {
         OnRecord[] all = [this, .. In([.. Scenario.Conditions, .. Scenario.Challenge])];
-        return all.Length == 1 || Divergence is null ? this : this with
+        if (all.Length == 1 || Divergence is null) return this;
+        return this with
         {
             Divergence = DivergenceEvaluation.Of(
                 [.. all.SelectMany(variant => plan.Where(run => run.Scenario == variant.Scenario))],
@@ -228,9 +227,9 @@ public sealed partial record OnRecord(
         .ToHashSet();
 
     /// <summary>Whether per-view data is available. Sharded studies lack it.</summary>
-    public bool HasViews => Completed.Any(run => run.Record.Measurement.Views.Rows.Count > 0);
+    public bool HasViews => Completed.Any(run => run.Measurement.Views.Rows.Count > 0);
 
-    public Measurement[] Measured => [.. Completed.Select(run => run.Record.Measurement)];
+    public Measurement[] Measured => [.. Completed.Select(run => run.Measurement)];
 
     /// <summary>
     /// The runs under scenario conditions that have a probability (<c>chance</c>). They contribute to the expected
@@ -245,10 +244,11 @@ public sealed partial record OnRecord(
 
     /// <summary>The measurements for paired comparisons. A run's values are dropped if it ended before a fault that
     /// another set reached with the same seed, because the pair is not comparable.</summary>
-    public Measurement[] Comparable => [.. Completed.Select(run => CutShort.Missed(run.Run, run.Record).Any(fault =>
-        Completed.Any(other => other.Run.Spec.Seed == run.Run.Spec.Seed && CutShort.Met(fault, other.Record)))
-            ? run.Record.Measurement with { Values = [] }
-            : run.Record.Measurement)];
+    public Measurement[] Comparable =>
+        [.. Completed.Select(run => MissedFault(run) ? run.Measurement with { Values = [] } : run.Measurement)];
+
+    private bool MissedFault(CompletedRun run) => CutShort.Missed(run.Run, run.Record).Any(fault =>
+        Completed.Any(other => other.Run.Spec.Seed == run.Run.Spec.Seed && CutShort.Met(fault, other.Record)));
 
     /// <summary>
     /// This variant's measurements. If its condition has a probability (<c>chance</c>), downtime is removed, because
@@ -262,16 +262,12 @@ public sealed partial record OnRecord(
     {
         string[] extremes = [.. MetricCatalogue.All.Where(metric => metric.IsExtreme).Select(metric => metric.Name)
             .Intersect(table.Rows.Select(row => row[0]))];
-        string[] length = extremes.Length > 0 ? [LengthNote(extremes)] : [];
-        return table with { Notes = [.. table.Notes, .. length] };
+        if (extremes.Length == 0) return table;
+        string length = TimeRange.Text([.. Completed.Select(run => new SimTime(run.Record.EndedAtNanoseconds))]);
+        string note = $"maxima, which grow with the length of a run (here {length}): {string.Join(", ", extremes)}";
+        return table with { Notes = [.. table.Notes, note] };
     }
 
     internal IEnumerable<OnRecord> In(IReadOnlyList<string> variants) =>
         Others.Where(variant => variants.Contains(variant.Scenario.World));
-
-    private string LengthNote(string[] extremes)
-    {
-        string length = TimeRange.Text([.. Completed.Select(run => new SimTime(run.Record.EndedAtNanoseconds))]);
-        return $"maxima, which grow with the length of a run (here {length}): {string.Join(", ", extremes)}";
-    }
 }

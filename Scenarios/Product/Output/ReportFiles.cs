@@ -74,14 +74,18 @@ internal static class ReportFiles
     {
         reports.Results = [outcome.Result];
         IReadOnlyList<RunRow> rows = RunRows.Of(outcome);
-        if (rows.Count > 0) reports.Text(AllRunsCsv.File, writer => AllRunsCsv.Write(writer, rows));
-        else reports.Delete(AllRunsCsv.File);
-        if (EstimatesCsv.HasRows(outcome.Result))
-            reports.Text(EstimatesCsv.File, writer => EstimatesCsv.Write(writer, outcome.Result, rows));
-        else reports.Delete(EstimatesCsv.File);
-        if (LatencyStagesCsv.Rows(outcome.Result).Any())
-            reports.Text(LatencyStagesCsv.File, writer => LatencyStagesCsv.Write(writer, outcome.Result));
-        else reports.Delete(LatencyStagesCsv.File);
+        WriteOrDelete(reports, AllRunsCsv.File, rows.Count > 0, writer => AllRunsCsv.Write(writer, rows));
+        WriteOrDelete(reports, EstimatesCsv.File, EstimatesCsv.HasRows(outcome.Result),
+            writer => EstimatesCsv.Write(writer, outcome.Result, rows));
+        WriteOrDelete(reports, LatencyStagesCsv.File, LatencyStagesCsv.Rows(outcome.Result).Any(),
+            writer => LatencyStagesCsv.Write(writer, outcome.Result));
+    }
+
+    /// <summary>A file without rows is deleted, as an earlier command may have left one.</summary>
+    private static void WriteOrDelete(ReportFolder reports, string file, bool hasRows, Action<ReportText> write)
+    {
+        if (hasRows) reports.Text(file, write);
+        else reports.Delete(file);
     }
 
     public static void WriteCsv(ScenarioOutcome outcome, ReportFolder reports)
@@ -96,9 +100,8 @@ internal static class ReportFiles
         // Include the runs of conditions that have a probability, so that readers can recompute the expected downtime.
         if (outcome.HasRunsFile)
             reports.Text("runs.csv", writer => files.Runs(writer, [.. runs, .. outcome.On?.RunsWithChance ?? []]));
-        if (outcome.Result.HaltRisk?.Estimated is [_, ..])
-            reports.Text(HaltRiskSweep.File, writer => HaltRiskSweep.Write(writer, outcome.Result));
-        else reports.Delete(HaltRiskSweep.File);
+        WriteOrDelete(reports, HaltRiskSweep.File, outcome.Result.HaltRisk?.Estimated is [_, ..],
+            writer => HaltRiskSweep.Write(writer, outcome.Result));
         if (outcome.Result.RareCause is { } risks)
         {
             reports.Text(RareCauseCsv.RisksFile, writer => RareCauseCsv.WriteRisks(writer, risks));
@@ -108,12 +111,13 @@ internal static class ReportFiles
             return;
         }
 
-        reports.Delete([RareCauseCsv.RisksFile, RareCauseCsv.RunsFile, .. reports.Compression is null ? [] : StartReports]);
+        reports.Delete([RareCauseCsv.RisksFile, RareCauseCsv.RunsFile]);
+        if (reports.Compression is not null) reports.Delete(StartReports);
         if (outcome.Report is ReportKind.Summary) reports.Text("views.csv", writer => files.Views(writer, runs));
         // Also write compare.csv for another build's runs, because the 'compare' command cannot read those runs.
+        bool compares = outcome is { Report: ReportKind.Compare } or { On: null, Tables: null, Result.Sets.Count: > 1 };
         // Its verdicts are against one baseline, which a curve lacks.
-        if (outcome is ({ Report: ReportKind.Compare } or { On: null, Tables: null, Result.Sets.Count: > 1 })
-            and { Judged: { } judged, Result.Curve: not { IsRanked: false } })
+        if (compares && outcome is { Judged: { } judged, Result.Curve: not { IsRanked: false } })
             reports.Text("compare.csv", writer => files.Compare(writer, judged, runs));
         if (outcome.Result.Arms.Count > 0) reports.Text(ArmsCsv.File, writer => ArmsCsv.Write(writer, outcome.Result));
         if (outcome.Result.Limitations is not null)
@@ -125,11 +129,15 @@ internal static class ReportFiles
             if (reports.Compression is null) reports.Text("grid.csv", writer => files.Cells(writer, grid));
         }
 
+        WriteDivergenceCsv(outcome, reports);
+    }
+
+    private static void WriteDivergenceCsv(ScenarioOutcome outcome, ReportFolder reports)
+    {
         if (CreateStartsTable(outcome, reports) is not null)
-            reports.Text("divergence.csv", writer => files.Divergence(writer, outcome.Rates.Runs));
-        if (ImpactCsv.HasRows(outcome.Result))
-            reports.Text(ImpactCsv.File, writer => ImpactCsv.Write(writer, outcome.Result));
-        else reports.Delete(ImpactCsv.File);
+            reports.Text("divergence.csv", writer => reports.Csv.Divergence(writer, outcome.Rates.Runs));
+        WriteOrDelete(reports, ImpactCsv.File, ImpactCsv.HasRows(outcome.Result),
+            writer => ImpactCsv.Write(writer, outcome.Result));
         if (outcome.Rates.Result?.Divergence is not { } rates) return;
         reports.Text("divergence-cases.csv", writer => DivergenceCasesCsv.Write(writer, rates));
         reports.Text("divergence-rates.csv", writer => DivergenceRatesCsv.Write(writer, rates));

@@ -26,26 +26,30 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
         Statement statement = ResultText.Of(outcome.Result, Context with { Story = outcome.Story });
         Print(outcome.Result, outcome.Shown is null ? statement : statement with { Tables = [] });
         if (outcome.Example is { } example) examples[outcome.Result.Scenario] = example;
-        if (outcome is { Shown: { } isShown, Judged: { } judged, On: { } runs })
-        {
-            foreach (CostStudy cost in outcome.Costs) Show(CostTable.Of(cost, judged.Shortlist, isShort: true));
-            if (outcome.Result.Curve is { Levels: [] })
-                Show(runs.WithLength(SummaryTable.Of(judged.Study with
-                {
-                    Metrics = [.. judged.Study.Metrics.Where(comparison => isShown(comparison.Metric))],
-                })));
-            foreach (JudgedStudy study in outcome.Result.Curve?.Levels.Select(level => level.Judged) ?? [judged])
-                Show(runs.WithLength(StackedTable.Of(study, isShown)), runs.WithLength(CompareTable.Of(study, isShown)));
-            output.Write("\n");
-        }
-
+        ShowTables(outcome);
         output.Write(outcome.Remark);
+    }
+
+    /// <summary>Prints the tables of the metrics that a command chose; nothing if it chose none.</summary>
+    private void ShowTables(ScenarioOutcome outcome)
+    {
+        if (outcome is not { Shown: { } isShown, Judged: { } judged, On: { } runs }) return;
+        foreach (CostStudy cost in outcome.Costs) Show(CostTable.Of(cost, judged.Shortlist, isShort: true));
+        if (outcome.Result.Curve is { Levels: [] })
+            Show(runs.WithLength(SummaryTable.Of(judged.Study with
+            {
+                Metrics = [.. judged.Study.Metrics.Where(comparison => isShown(comparison.Metric))],
+            })));
+        foreach (JudgedStudy study in outcome.Result.Curve?.Levels.Select(level => level.Judged) ?? [judged])
+            Show(runs.WithLength(StackedTable.Of(study, isShown)), runs.WithLength(CompareTable.Of(study, isShown)));
+        output.Write("\n");
     }
 
     /// <summary>Prints the scenario's question and problems, for a command that prints its own conclusion.</summary>
     public Statement Head(ScenarioResult result)
     {
-        result = result with { Problems = [.. result.Problems.Where(problem => problem.Kind != ProblemKind.ExpectationMissed)] };
+        var problems = result.Problems.Where(problem => problem.Kind != ProblemKind.ExpectationMissed);
+        result = result with { Problems = [.. problems] };
         Statement statement = ResultText.Of(result with { Expectations = [], Bounds = [] }, Context);
         Print(result, statement);
         return statement;

@@ -78,7 +78,7 @@ public static class Plan
     public static IReadOnlyList<PlannedRun> Of(ScenarioFile file, bool isWatched = true)
     {
         RunLimits.RefusePlan(file);
-        return ExpandWithDiagnosis(file, isWatched, scenario => scenario.Seeds);
+        return Expand(file, isWatched, scenario => scenario.Seeds);
     }
 
     /// <summary>
@@ -92,25 +92,25 @@ public static class Plan
     {
         if (RunLimits.Checked(file) <= SampleSize) return Of(file, isWatched);
         int seedsPerSet = Math.Max(2, SampleSize / file.Scenarios.Sum(scenario => scenario.Sets.Count));
-        IReadOnlyList<PlannedRun> sample = ExpandWithDiagnosis(file, isWatched, scenario =>
-        [
-            .. scenario.Seeds.Take(seedsPerSet - 1).Concat(scenario.Seeds.Where(listed => listed == seed)).Append(scenario.Seeds[^1])
-                .Distinct(),
-        ]);
-        return seed is not null ? sample :
-        [
-            .. sample.GroupBy(run => run.Scenario).SelectMany(scenario => scenario.GroupBy(run => run.Set))
-                .Select(set => set.ToArray()).SelectMany(set => set.Select((run, i) =>
-                    run with { Weight = (run.Scenario.Seeds.Count + i) / set.Length })),
-        ];
+        List<PlannedRun> sample = Expand(file, isWatched, SampleSeeds);
+        if (seed is not null) return sample;
+        return [.. sample.GroupBy(run => run.Scenario).SelectMany(runs => runs.GroupBy(run => run.Set))
+            .SelectMany(runs => SpreadWeight([.. runs]))];
+
+        ulong[] SampleSeeds(Scenario scenario) => [.. scenario.Seeds.Take(seedsPerSet - 1)
+            .Concat(scenario.Seeds.Where(listed => listed == seed)).Append(scenario.Seeds[^1]).Distinct()];
     }
+
+    /// <summary>Lets the sampled runs of one set represent all its seeds, as evenly as possible.</summary>
+    private static IEnumerable<PlannedRun> SpreadWeight(PlannedRun[] runs) =>
+        runs.Select((run, i) => run with { Weight = (run.Scenario.Seeds.Count + i) / runs.Length });
 
     /// <summary>Returns a function that plans one set's run for a given seed.</summary>
     internal static Func<ulong, PlannedRun> BySeed(Scenario scenario, ParameterSet set, bool isWatched)
     {
         Scenario effective = scenario.In(set);
         ResolvedScenario unseeded = ResolvedScenario.OfAnySeed(effective);
-        return seed => new PlannedRun(scenario, set, CreateSpec(effective, set, seed, ResolveForSeed(unseeded, seed)), isWatched);
+        return seed => new(scenario, set, CreateSpec(effective, set, seed, ResolveForSeed(unseeded, seed)), isWatched);
     }
 
     /// <summary>A set's run with all candidates of its random selectors. It is for inspection, not for simulation.
@@ -125,11 +125,16 @@ public static class Plan
     internal static PlannedRun[] OnePerSet(Scenario scenario) =>
         [.. scenario.Sets.Select(set => BySeed(scenario, set, isWatched: true)(scenario.Seeds[0]))];
 
-    private static List<PlannedRun> ExpandWithDiagnosis(ScenarioFile file, bool isWatched, Func<Scenario, IReadOnlyList<ulong>> seedsOf)
+    private static List<PlannedRun> Expand(
+        ScenarioFile file, bool isWatched, Func<Scenario, IReadOnlyList<ulong>> seedsOf)
     {
         try
         {
-            return Expand(file, isWatched, seedsOf);
+            List<PlannedRun> runs =
+                [.. file.Scenarios.SelectMany(scenario => PlanScenario(scenario, seedsOf(scenario), isWatched))];
+            foreach (var variants in runs.GroupBy(run => run.Scenario.NameInFile))
+                PlanRules.Refuse(new RunsOfVariants([.. variants]));
+            return runs;
         }
         catch (ScenarioException error)
         {
@@ -138,33 +143,22 @@ public static class Plan
         }
     }
 
-    private static List<PlannedRun> Expand(
-        ScenarioFile file, bool isWatched, Func<Scenario, IReadOnlyList<ulong>> seedsOf)
+    private static List<PlannedRun> PlanScenario(Scenario scenario, IReadOnlyList<ulong> seeds, bool isWatched)
     {
         List<PlannedRun> runs = [];
-        foreach (Scenario scenario in file.Scenarios)
+        Scenario? previous = null;
+        List<ResolvedScenario> bySeed = [];
+        foreach (ParameterSet set in scenario.Sets)
         {
-            Scenario? previous = null;
-            int first = runs.Count;
-            IReadOnlyList<ulong> seeds = seedsOf(scenario);
-            List<ResolvedScenario> bySeed = [];
-            foreach (ParameterSet set in scenario.Sets)
-            {
-                Scenario effective = scenario.In(set);
-                if (!ReferenceEquals(effective, previous)) bySeed = ResolveSelectors(effective, seeds);
-                previous = effective;
-                for (int i = 0; i < seeds.Count; i++)
-                {
-                    RunSpec spec = CreateSpec(effective, set, seeds[i], bySeed[i]);
-                    runs.Add(new PlannedRun(scenario, set, spec, isWatched));
-                }
-            }
-
-            PlanRules.Refuse<PlannedRun[]>([.. runs[first..]]);
+            Scenario effective = scenario.In(set);
+            // Sets that change only parameters have the same effective scenario, so resolve it only once.
+            if (!ReferenceEquals(effective, previous)) bySeed = ResolveSelectors(effective, seeds);
+            previous = effective;
+            for (int i = 0; i < seeds.Count; i++)
+                runs.Add(new PlannedRun(scenario, set, CreateSpec(effective, set, seeds[i], bySeed[i]), isWatched));
         }
 
-        foreach (var variants in runs.GroupBy(run => run.Scenario.NameInFile))
-            PlanRules.Refuse(new RunsOfVariants([.. variants]));
+        PlanRules.Refuse<PlannedRun[]>([.. runs]);
         return runs;
     }
 
@@ -178,7 +172,8 @@ public static class Plan
     private static ResolvedScenario ResolveForSeed(ResolvedScenario unseeded, ulong seed) =>
         unseeded.IsDrawn ? ResolvedScenario.Under(unseeded.Scenario, seed) : unseeded;
 
-    internal static RunSpec CreateSpec(Scenario scenario, ParameterSet set, ulong seed, ResolvedScenario resolved) => new()
+    internal static RunSpec CreateSpec(
+        Scenario scenario, ParameterSet set, ulong seed, ResolvedScenario resolved) => new()
     {
         Seed = seed,
         Nodes = resolved.Nodes,
@@ -243,23 +238,27 @@ public sealed record Selection(string? Scenario, string? Set, ulong? Seed)
         IReadOnlyList<PlannedRun> matching = Scenario is null
             ? [.. runs.Where(run => run.Scenario.World is null)]
             : Keep(runs, "--scenario", Scenario, run => run.Scenario.Name);
-        matching = Keep(KeepTagged(matching), "--set", Set, run => run.Scenario.Arms.FirstOrDefault(arm =>
-            arm.Set == run.Set.Name && arm.Set != Set)
-            ?.Label ?? run.Set.Name);
+        matching = Keep(KeepTagged(matching), "--set", Set, NameOfSet);
         if (FirstSeeds is { } most)
             matching = [.. matching.Where(run => run.Scenario.Seeds.Take(most).Contains(run.Spec.Seed))];
         string? seed = Seed?.ToString(CultureInfo.InvariantCulture);
         return Keep(matching, "--seed", seed, run => run.Spec.Seed.ToString(CultureInfo.InvariantCulture));
     }
 
+    /// <summary>A study's arm can be selected by its set's name, and otherwise goes by its label.</summary>
+    private string NameOfSet(PlannedRun run) => run.Set.Name == Set ? Set
+        : run.Scenario.Arms.FirstOrDefault(arm => arm.Set == run.Set.Name)?.Label ?? run.Set.Name;
+
     private IReadOnlyList<PlannedRun> KeepTagged(IReadOnlyList<PlannedRun> runs)
     {
         if (Tag is null) return runs;
         if (runs.Where(run => IsTagged(run.Scenario)).ToArray() is [_, ..] kept) return kept;
+        if (Scenario is not null)
+            throw new ScenarioException($"--tag {Tag}: scenario {Scenario} does not have this tag");
         string[] known = [.. runs.SelectMany(run => run.Scenario.Tags).Distinct()];
-        throw new ScenarioException(Scenario is not null ? $"--tag {Tag}: scenario {Scenario} does not have this tag"
-            : $"--tag {Tag} matches no scenario; " + (known.Length > 0 ? Nearest.Allowed(Tag, known)
-                : "the file has no 'tags', so add them to its scenarios or leave out --tag"));
+        throw new ScenarioException($"--tag {Tag} matches no scenario; " + (known.Length > 0
+            ? Nearest.Allowed(Tag, known)
+            : "the file has no 'tags', so add them to its scenarios or leave out --tag"));
     }
 
     private static IReadOnlyList<PlannedRun> Keep(

@@ -6,7 +6,7 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Merges a profile with a scenario's overrides.</summary>
-/// <param name="overrides">The overrides in ascending precedence: the scenario's keys and its variant's changes.</param>
+/// <param name="overrides">In ascending precedence: the scenario's keys and its variant's changes.</param>
 internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, IReadOnlyList<YamlMapping> overrides)
 {
     /// <summary>The conditions and model variants among the layers, the lowest first.</summary>
@@ -16,32 +16,31 @@ internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, I
         shape, scenario.At, [profile.World.Find(field.Key), .. OverridesOf(field), .. top]);
 
     /// <summary>The values that a set inherits, as the keys of a set.</summary>
-    public YamlMapping Inherited => field ??= Overrides.Merged(profile.Calibrations
-        .Select(calibration => Yaml.Mapping((WorldFormat.Processing.Key, calibration.Layer))).Prepend(profile.World)
-        .Append(new Values(scenario.Source ?? Yaml.Mapping()).Only(
-            [OverrideLayer.Faults, OverrideLayer.Liars, OverrideLayer.Outages, OverrideLayer.Upgrade]))
-        .Concat(overrides).Select(Overrides.AsSet))
-        .With(SetConfigFormat.Name, scenario.Source?.Find(SetConfigFormat.Name));
+    public YamlMapping Inherited => field ??= MergeInherited();
 
     /// <summary>The position of the last override of a field, or of the scenario if there is none.</summary>
     public Place PlaceOf(Field field) =>
-        OverridesOf(field).OfType<YamlNode>().LastOrDefault() is { At: var place } ? place : scenario.At;
+        OverridesOf(field).OfType<YamlNode>().LastOrDefault()?.At ?? scenario.At;
 
     /// <summary>Processing times: the profile's, overridden by its calibrations and then by the scenario.</summary>
     public ProcessingSpec Processing(params IReadOnlyList<YamlNode?> top) => Layers.Read(
         ProcessingFormat.Section, scenario.At, [profile.World.Find(WorldFormat.Processing.Key),
-            .. profile.Calibrations.Select(calibration => calibration.Layer), .. OverridesOf(WorldFormat.Processing), .. top]);
+            .. profile.Calibrations.Select(calibration => calibration.Layer), .. OverridesOf(WorldFormat.Processing),
+            .. top]);
 
     /// <summary>
     /// The pipeline, if the profile or scenario has one. A consensus-only network ignores the profile's pipeline,
     /// unless <c>isNeeded</c> is set or the scenario has a <c>pipeline</c> key.
     /// </summary>
-    public WrittenPipeline? PipelineFor(IEnumerable<NodeSpec> nodes, bool isNeeded) =>
-        !isNeeded && nodes.All(node => node.Role == Role.Consensus)
-        && overrides.SkipWhile(layer => !ReferenceEquals(layer, scenario.World))
-            .All(layer => layer.Find(WorldFormat.Pipeline.Key) is null)
-            ? null
-            : ReadIfWritten(PipelineFormat.Section, WorldFormat.Pipeline, []);
+    public WrittenPipeline? PipelineFor(IEnumerable<NodeSpec> nodes, bool isNeeded)
+    {
+        static bool HasPipeline(YamlMapping layer) => layer.Find(WorldFormat.Pipeline.Key) is not null;
+        bool isWritten = overrides.SkipWhile(layer => !ReferenceEquals(layer, scenario.World)).Any(HasPipeline);
+        if (!isNeeded && !isWritten && nodes.All(node => node.Role == Role.Consensus)) return null;
+        return overrides.Append(profile.World).Any(HasPipeline)
+            ? Read(PipelineFormat.Section, WorldFormat.Pipeline)
+            : null;
+    }
 
     /// <summary>The <c>protocol</c> section, if the scenario or an override has one. The profile only supplies
     /// defaults.</summary>
@@ -77,13 +76,18 @@ internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, I
            select $"{section.Key}: {FlowText.Of(layer)}",
     ];
 
-    private IEnumerable<YamlNode?> OverridesOf(Field field) => overrides.Select(layer => layer.Find(field.Key));
+    private YamlMapping MergeInherited()
+    {
+        IEnumerable<YamlMapping> calibrations = profile.Calibrations
+            .Select(calibration => Yaml.Mapping((WorldFormat.Processing.Key, calibration.Layer)));
+        YamlMapping events = new Values(scenario.Source ?? Yaml.Mapping())
+            .Only([OverrideLayer.Faults, OverrideLayer.Liars, OverrideLayer.Outages, OverrideLayer.Upgrade]);
+        YamlMapping[] layers = [profile.World, .. calibrations, events, .. overrides];
+        return Overrides.Merged(layers.Select(Overrides.AsSet))
+            .With(SetConfigFormat.Name, scenario.Source?.Find(SetConfigFormat.Name));
+    }
 
-    private T? ReadIfWritten<T>(Shape<T> shape, Field field, IReadOnlyList<YamlNode?> top)
-        where T : class =>
-        OverridesOf(field).Concat(top).Append(profile.World.Find(field.Key)).All(layer => layer is null)
-            ? null
-            : Read(shape, field, top);
+    private IEnumerable<YamlNode?> OverridesOf(Field field) => overrides.Select(layer => layer.Find(field.Key));
 
     public Parameters Parameters(YamlMapping set, SimDuration targetView) => ParameterFormat.Section.Read(
         RelativeDuration.In((YamlMapping)Layers.Merged(ParameterFormat.Section, scenario.At,

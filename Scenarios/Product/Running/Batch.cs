@@ -47,8 +47,8 @@ public sealed partial class Batch(
     internal ResultsFolder Folder => field ??= new ResultsFolder(options.Out, line => error.Write(line + "\n"),
         options.HasFigures || file.Scenarios.Any(scenario => scenario.Format.HasFigures), options.Shard)
     {
-        FilesOf = name => file.Scenarios.First(scenario => scenario.Name == name) is var scenario
-            ? scenario.Format.CsvFiles(scenario) : null!,
+        FilesOf = name => file.Scenarios.Where(scenario => scenario.Name == name)
+            .Select(scenario => scenario.Format.CsvFiles(scenario)).First(),
     };
 
     /// <summary>All runs of the file. Their ids depend on whether the invariant oracles are enabled.</summary>
@@ -116,8 +116,8 @@ public sealed partial class Batch(
     /// <summary>Simulates the uncached runs at once, and returns a lazy sequence of each scenario's results.</summary>
     /// <param name="chosen">The requested runs. Their planned counterparts in model variants are simulated too.</param>
     /// <param name="cancel">Cancels the simulation; finished runs stay cached.</param>
-    /// <param name="onCompleted">Receives each completed scenario while later ones are still simulating: in order, one at a
-    /// time, on a worker's thread. If null, all scenarios are returned afterwards.</param>
+    /// <param name="onCompleted">Receives each completed scenario while later ones are still simulating: in order,
+    /// one at a time, on a worker's thread. If null, all scenarios are returned afterwards.</param>
     /// <returns>The remaining scenarios that have runs; empty if the batch was stopped.</returns>
     internal IEnumerable<OnRecord> Simulate(
         IReadOnlyList<PlannedRun> chosen, CancellationToken cancel, Action<OnRecord>? onCompleted = null)
@@ -132,15 +132,19 @@ public sealed partial class Batch(
             PlanNotes.Tell(runs, error, marksSets: options.IsShort);
         }
 
-        if (onCompleted is not null)
-            runs = [.. runs.GroupBy(run => run.Scenario.NameInFile).SelectMany(group => group)];
         ILookup<string, Scenario> variants = variantRuns.Select(run => run.Scenario).Distinct()
             .ToLookup(scenario => scenario.NameInFile);
         IEnumerable<Scenario> scenarios = chosen.Select(run => run.Scenario).Distinct();
-        ScenarioQueue? queue = onCompleted is null ? null : new ScenarioQueue(scenarios, Plan, runs);
-        return Attempt(() => Execute(Folder.Records, queue, PassOn, cancel)) && IsReported
-            ? (queue?.Remaining ?? scenarios).TakeWhile(_ => stopCode is null).Select(LoadScenario).OfType<OnRecord>()
-            : [];
+        ScenarioQueue? queue = null;
+        if (onCompleted is not null)
+        {
+            // Keep each scenario's runs together, so that it completes as early as possible.
+            runs = [.. runs.GroupBy(run => run.Scenario.NameInFile).SelectMany(group => group)];
+            queue = new ScenarioQueue(scenarios, Plan, runs);
+        }
+
+        if (!Attempt(() => Execute(queue, PassOn, cancel)) || !IsReported) return [];
+        return (queue?.Remaining ?? scenarios).TakeWhile(_ => !IsStopped).Select(LoadScenario).OfType<OnRecord>();
 
         OnRecord? LoadScenario(Scenario scenario) => Load(scenario, variants[scenario.Name], requested);
 
@@ -160,11 +164,11 @@ public sealed partial class Batch(
 
     /// <summary>The chosen runs' counterparts in the selected model variants.</summary>
     internal IReadOnlyList<PlannedRun> FindVariantRuns(IReadOnlyList<PlannedRun> chosen) =>
-    [
-        .. OtherWorlds.Of(chosen, Plan).Where(run =>
-            Worlds?.Concat(Worlds.Prepend(null).SelectMany(run.Scenario.Chances.VariantsUnder))
-                .Contains(run.Scenario.World) ?? true),
-    ];
+        [.. OtherWorlds.Of(chosen, Plan).Where(run => IsSelected(run.Scenario))];
+
+    /// <summary>A condition with a probability is always needed, because it is part of the expected downtime.</summary>
+    private bool IsSelected(Scenario variant) => Worlds is null || Worlds.Contains(variant.World)
+        || Worlds.Prepend(null).SelectMany(variant.Chances.VariantsUnder).Contains(variant.World);
 
     /// <summary>The runs with which expectations compare the given ones.</summary>
     private IEnumerable<PlannedRun> FindReferenceRuns(IReadOnlyList<PlannedRun> judged)
@@ -192,9 +196,8 @@ public sealed partial class Batch(
     internal int Finish(params IReadOnlyList<string> missed)
     {
         complaints.AddRange(missed);
-        string report = !Page.IsEmpty && Attempt(() => PageFile = Folder.Write(PageOf ?? options.File, Page))
-            && TellsPage ? $"Report: {PageFile}\n" : "";
-        report = Files.Closing + report;
+        bool hasPage = !Page.IsEmpty && Attempt(() => PageFile = Folder.Write(PageOf ?? options.File, Page));
+        string report = Files.Closing + (hasPage && TellsPage ? $"Report: {PageFile}\n" : "");
         if (!HasSummary) output.Write(Files.Closing is "" ? report : $"\n{report}");
         if (stopCode is { } stoppedWith) return stoppedWith;
         int code = Conclude();
@@ -223,10 +226,11 @@ public sealed partial class Batch(
                 + "run the same command again to resume\n");
             stopCode = ExitCode.Interrupted;
         }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException && exception != callbackFailure)
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException
+            && failure != callbackFailure)
         {
             error.Write($"{options.Out}: results could not be written "
-                + $"({InputFile.Reason(exception, options.Out, options.Out)}); cached runs are kept\n");
+                + $"({InputFile.Reason(failure, options.Out, options.Out)}); cached runs are kept\n");
             stopCode = ExitCode.InputOutputFailure;
         }
 
@@ -242,8 +246,9 @@ public sealed partial class Batch(
             .Write(StoredPlan.Of(file, names.SelectMany(name => planned[name]), isSearch: Searched is not null));
     }
 
-    private void Execute(RecordStore store, ScenarioQueue? queue, Action<Scenario> onCompleted, CancellationToken cancel)
+    private void Execute(ScenarioQueue? queue, Action<Scenario> onCompleted, CancellationToken cancel)
     {
+        RecordStore store = Folder.Records;
         if (options.Shard is null) StorePlans();
         else store.PlanShard(file, runs);
 
@@ -251,8 +256,8 @@ public sealed partial class Batch(
         PlannedRun[] due = [.. runs.Where(run =>
             options.Shard is null || options.IsFresh || !store.HasViolation(run.Id))];
         ProgressOutput destination = options.ProgressOutput ?? new ProgressOutput(output, columns is not null);
-        using Progress progress = new(due.Length, destination.Writer, destination.IsTerminal, options.Workers, Progressed,
-            TimeProvider.System, queue is null ? null : due, isQuiet: options.IsShort);
+        using Progress progress = new(due.Length, destination.Writer, destination.IsTerminal, options.Workers,
+            Progressed, TimeProvider.System, queue is null ? null : due, isQuiet: options.IsShort);
         CachedRuns source = new(store, options, progress)
         {
             Between = () => queue?.Serve(scenario => progress.PauseFor(() => onCompleted(scenario))),
@@ -303,10 +308,15 @@ public sealed partial class Batch(
             error.Write(FormattableString.Invariant($"{options.Out}: {missing} cached runs were deleted or damaged ")
                 + "meanwhile; run the same command again\n");
         // Derive a status from the batch too, because commands such as audit and check have no ScenarioResult.
-        ResultStatus batchStatus = Failed.Any(result => !result.Failure!.IsLost) ? ResultStatus.InternalError
-            : Failed.Count > 0 || missing > 0 || Folder.HasFailed ? ResultStatus.Incomplete
-            : complaints.Count > 0 ? ResultStatus.CheckFailed : ResultStatus.Ok;
-        return FileResult.ExitCodeOf(Terminal.Results.Select(result => result.SelectedStatus).Append(batchStatus).Max());
+        ResultStatus status = DecideStatus(hasMissingRuns: missing > 0);
+        return FileResult.ExitCodeOf(Terminal.Results.Select(result => result.SelectedStatus).Append(status).Max());
+    }
+
+    private ResultStatus DecideStatus(bool hasMissingRuns)
+    {
+        if (Failed.Any(result => !result.Failure!.IsLost)) return ResultStatus.InternalError;
+        if (Failed.Count > 0 || hasMissingRuns || Folder.HasFailed) return ResultStatus.Incomplete;
+        return complaints.Count > 0 ? ResultStatus.CheckFailed : ResultStatus.Ok;
     }
 
     private void PrintFailure(FinishedRun result)
@@ -328,16 +338,19 @@ public sealed partial class Batch(
         error.Write(failure.Trace);
     }
 
-    public PageReport NewPage() =>
-        new(Plan, CommandHint.OfPage(options))
+    public PageReport NewPage()
+    {
+        ScenarioFile usersFile = Searched ?? file;
+        List<PageReport> earlier = Searched is null ? [] : options.Reports;
+        return new PageReport(Plan, CommandHint.OfPage(options))
         {
             FilePlan = Searched is null ? null : Planning.Plan.Of(Searched, options.IsWatched),
-            SavedKeys = [.. SavedSearch.Scenarios(Searched ?? file)
-                .Select(scenario => SavedSearch.Find(options.Out, Searched ?? file, scenario)?.PageKey)
-                .OfType<string>()],
-            Earlier = Searched is null ? [] : [.. options.Reports.SelectMany(report => report.Judged)],
-            EarlierResults = Searched is null ? [] : [.. options.Reports.SelectMany(report => report.Results)],
+            SavedKeys = [.. SavedSearch.Scenarios(usersFile)
+                .Select(scenario => SavedSearch.Find(options.Out, usersFile, scenario)?.PageKey).OfType<string>()],
+            Earlier = [.. earlier.SelectMany(report => report.Judged)],
+            EarlierResults = [.. earlier.SelectMany(report => report.Results)],
         };
+    }
 
     /// <summary>The violation to store for a failed run; null unless the simulation itself detected the failure.
     /// </summary>

@@ -12,10 +12,7 @@ namespace FlowSim.Scenarios.Running;
 /// <param name="store">Cached runs that need no simulation; null for none.</param>
 internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : IRunSource
 {
-    /// <summary>
-    /// The memory limit for stored runs. Each <c>Simulate</c> call first evicts the least recently used runs until the
-    /// rest fit.
-    /// </summary>
+    /// <summary>The memory limit for stored runs, which each <c>Simulate</c> call applies first.</summary>
     private const long MostBytes = 256 * 1024 * 1024;
 
     private readonly ConcurrentDictionary<string, Entry> entries = new();
@@ -27,8 +24,11 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
     /// <summary>The number of runs simulated so far.</summary>
     public int Simulated => simulated;
 
-    public RunRecord? Find(PlannedRun run) => !entries.TryGetValue(run.Id, out Entry? entry) ? store?.Find(run)
-        : MarkUsed(entry).Failure is null ? RecordText.Read(entry.Bytes, run.Key) : null;
+    public RunRecord? Find(PlannedRun run)
+    {
+        if (!entries.TryGetValue(run.Id, out Entry? entry)) return store?.Find(run);
+        return MarkUsed(entry).Failure is null ? RecordText.Read(entry.Bytes, run.Key) : null;
+    }
 
     /// <summary>Why a finished run has no record; null if it has one, or has not finished.</summary>
     public Failure? FailureOf(PlannedRun run) => entries.GetValueOrDefault(run.Id)?.Failure;
@@ -46,12 +46,7 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
     public void Simulate(
         ScenarioFile file, IReadOnlyList<PlannedRun> runs, Action<FinishedRun> finished, CancellationToken cancel)
     {
-        long bytes = 0;
-        foreach ((string id, Entry entry) in entries.ToArray().OrderByDescending(pair => pair.Value.LastUse))
-        {
-            if ((bytes += entry.Bytes.Length) > MostBytes) entries.TryRemove(id, out _);
-        }
-
+        Evict();
         // Simulate a run only once if several parameter sets share it.
         IGrouping<string, PlannedRun>[] distinct = [.. runs.GroupBy(run => run.Id)];
         WorkerPool.Share(new int[threads], distinct.Length, (_, i, stop) =>
@@ -62,6 +57,17 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
             foreach (PlannedRun run in distinct[i]) finished(new FinishedRun(run, 0, failure, isKnown, TimeSpan.Zero));
             return true;
         }, cancel);
+    }
+
+    /// <summary>Drops the least recently used runs until the rest fit.</summary>
+    private void Evict()
+    {
+        long bytes = 0;
+        foreach ((string id, Entry entry) in entries.ToArray().OrderByDescending(pair => pair.Value.LastUse))
+        {
+            bytes += entry.Bytes.Length;
+            if (bytes > MostBytes) entries.TryRemove(id, out _);
+        }
     }
 
     private Failure? Simulate(PlannedRun run, CancellationToken cancel)

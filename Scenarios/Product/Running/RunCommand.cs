@@ -45,21 +45,11 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
             PublishesFailures = true,
         };
         IReadOnlyList<PlannedRun> selected = options.Selection.Of(batch.Plan);
-        ILookup<bool, PlannedRun> chosen = selected.ToLookup(run =>
-            Search is not null && run.Scenario is { Tune: not null, World: null }
-            && options.Selection is { Set: null, Seed: null });
-        PlannedRun[] runs = [.. chosen[false]];
+        PlannedRun[] runs = [.. selected.Where(run => !IsSearched(run.Scenario))];
+        Scenario[] searched = [.. selected.Select(run => run.Scenario).Where(IsSearched).Distinct()];
         RunLimits.RefuseRanking(runs);
-        Scenario[] searched = [.. chosen[true].Select(run => run.Scenario).Distinct()];
         foreach (Scenario scenario in searched) CheckSearch?.Invoke(scenario);
-        int code = ExitCode.Ok;
-        if (runs.Length > 0)
-        {
-            foreach (OnRecord scenarioRuns in batch.Simulate(runs, cancel, onCompleted: Answer)) Answer(scenarioRuns);
-            if (!batch.IsStopped && options.OnResult is { } onResult) results.ForEach(onResult);
-            code = batch.Finish();
-        }
-
+        int code = runs.Length > 0 ? SimulateAndReport(batch, runs, results, cancel) : ExitCode.Ok;
         PageFile = batch.PageFile;
         options.Reports.Clear();
         if (searched.Length > 0) options.Reports.Add(batch.Page);
@@ -71,8 +61,19 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
         }
 
         return code;
+    }
 
-        void Answer(OnRecord scenarioRuns) => batch.Export(Evaluation.Evaluate(scenarioRuns));
+    /// <summary>Selecting a set or a seed asks for those runs, and not for the scenario's search.</summary>
+    private bool IsSearched(Scenario scenario) => Search is not null && scenario is { Tune: not null, World: null }
+        && options.Selection is { Set: null, Seed: null };
+
+    private int SimulateAndReport(
+        Batch batch, PlannedRun[] runs, List<ScenarioResult> results, CancellationToken cancel)
+    {
+        void Report(OnRecord scenarioRuns) => batch.Export(Evaluation.Evaluate(scenarioRuns));
+        foreach (OnRecord remaining in batch.Simulate(runs, cancel, onCompleted: Report)) Report(remaining);
+        if (!batch.IsStopped && options.OnResult is { } onResult) results.ForEach(onResult);
+        return batch.Finish();
     }
 
     private int RunShard(ScenarioFile file, Shard shard, CancellationToken cancel)
@@ -190,10 +191,10 @@ internal static class Cost
         double cpu = (ownCpu + workerCpu).TotalSeconds;
         int reused = finished.Count(run => run.IsReused);
         long messages = finished.Sum(run => run.Deliveries);
+        string wall = elapsed is not { } time ? ""
+            : FormattableString.Invariant($" ({time.TotalSeconds:F1} s of wall-clock time)");
         return FormattableString.Invariant(
             $"\n{Words.Count(finished.Count - reused, "run")} simulated, {reused} cached; ")
-            + FormattableString.Invariant($"{messages:N0} messages in {cpu:F1} CPU-seconds")
-            + (elapsed is { TotalSeconds: var wall } ? FormattableString.Invariant($" ({wall:F1} s of wall-clock time)")
-                : "") + "\n";
+            + FormattableString.Invariant($"{messages:N0} messages in {cpu:F1} CPU-seconds{wall}\n");
     }
 }

@@ -53,14 +53,14 @@ public sealed record WrittenNetwork(
 public static class NetworkFormat
 {
     private static readonly Field<YamlScalar> Rtt = new("rtt", Applies.Always, Scalars.Placed(MatrixName.Shape),
-        "Round-trip times between regions: 'aws', or the path of your own CSV in milliseconds.", true);
+        "Round-trip times between regions: 'aws', or the path of your own CSV in milliseconds.", isRequired: true);
 
     public static readonly Field<IReadOnlyList<(YamlScalar Region, long Share)>> Placement = new("placement",
         Applies.WithUnplacedNodes,
         new MappedShape<IReadOnlyList<(YamlScalar Region, long Share)>, IReadOnlyList<(YamlScalar Region, long Share)>>(
             new TableShape<long>("a mapping of regions to shares", Scalars.Millionths(1_000_000)), RefuseMixed),
         "Share of nodes per region, applied to each role. With a node list, used only for nodes without a "
-        + "region.", true);
+        + "region.", isRequired: true);
 
     internal static readonly Field<IReadOnlyList<(YamlScalar Role, IReadOnlyList<(YamlScalar, long)> Shares)>>
         RolePlacement = new("role-placement", Applies.WithUnplacedNodes,
@@ -68,7 +68,7 @@ public static class NetworkFormat
                 new TableShape<long>("a mapping of regions to percentages", Scalars.Percent),
                 Scalars.OneOf("a role", [.. NodesFormat.Roles.Select(role => role.Name)])),
             "Share of a role's nodes per region, as in { collection: { us-east-2: 89% } }. The rest follow "
-            + "'placement'. With a node list, used only for nodes without a region.", "none");
+            + "'placement'. With a node list, used only for nodes without a region.", usual: "none");
 
     private static readonly ScalarShape<SimDuration> ExtraTime =
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(60));
@@ -77,27 +77,27 @@ public static class NetworkFormat
         Applies.InOccupiedRegion,
         new TableShape<SimDuration>("a mapping of regions to durations", ExtraTime, mergesKeys: true),
         "Extra round-trip time between a region and every other region, as in { eu-central-1: 150ms }. A message takes "
-        + "half of it; latency within the region is unchanged.", "none")
+        + "half of it; latency within the region is unchanged.", usual: "none")
     {
         Rows = ("eu-central-1", region =>
             new Field<SimDuration>(region, Applies.Always, ExtraTime, "") { Label = $"Extra RTT of {region}" }),
     };
 
     private static readonly Field<Quantiles> Jitter = new("jitter", Applies.Always, Distributions.OfRatios,
-        "Random extra delay per message, as a fraction of the link's base latency.", true);
+        "Random extra delay per message, as a fraction of the link's base latency.", isRequired: true);
 
     private static readonly Field<long> Chance = new("chance", Applies.Always, Scalars.Millionths(1),
-        "Share of messages that are delayed.", true);
+        "Share of messages that are delayed.", isRequired: true);
 
     private static readonly Field<long> Extra = new("extra", Applies.Always, Scalars.Millionths(1_000),
-        "Delay of a spike, as a fraction of the base latency; 1.0 doubles the latency.", true);
+        "Delay of a spike, as a fraction of the base latency; 1.0 doubles the latency.", isRequired: true);
 
     private static readonly Field<(long Chance, long Extra)> Spike = new("spike", Applies.Always,
         new Section<(long, long)>(
-        "spike", [Chance, Extra], at => (at.Get(Chance), at.Get(Extra))), "Rare latency spikes.", true);
+        "spike", [Chance, Extra], at => (at.Get(Chance), at.Get(Extra))), "Rare latency spikes.", isRequired: true);
 
     private static readonly Field<long> Uplink = new("uplink", Applies.Always, Scalars.Rate,
-        "Outgoing bandwidth per node. The copies of a broadcast are sent sequentially.", true);
+        "Outgoing bandwidth per node. The copies of a broadcast are sent sequentially.", isRequired: true);
 
     internal static readonly Field<bool> Broadcast = new("broadcast", Applies.Always,
         Choices.Of("a delivery mode", [("direct", false), ("gossip", true)]),
@@ -110,18 +110,18 @@ public static class NetworkFormat
         + "Default 1ms, an assumption.");
 
     private static readonly Field<long> Proposal = new("proposal", Applies.WithBandwidth, Scalars.Size,
-        "Size of a proposal, including header, certificates and payload.", true);
+        "Size of a proposal, including header, certificates and payload.", isRequired: true);
 
     private static readonly Field<long> Vote = new("vote", Applies.WithBandwidth,
-        Scalars.Size, "Size of a vote.", true);
+        Scalars.Size, "Size of a vote.", isRequired: true);
 
     private static readonly Field<long> Timeout = new("timeout", Applies.WithBandwidth, Scalars.Size,
-        "Size of a timeout object, including its certificates.", true);
+        "Size of a timeout object, including its certificates.", isRequired: true);
 
     private static readonly Field<MessageSizes> Sizes = new("sizes", Applies.Always, new Section<MessageSizes>(
         "sizes", [Proposal, Vote, Timeout],
         at => new MessageSizes(at.Get(Proposal), at.Get(Vote), at.Get(Timeout))),
-        "Wire size per message type.", true);
+        "Wire size per message type.", isRequired: true);
 
     /// <summary>Rejects shares that mix percentages and plain numbers, whose common scale would be ambiguous.</summary>
     private static IReadOnlyList<(YamlScalar, long)> RefuseMixed(
@@ -142,7 +142,8 @@ public static class NetworkFormat
         {
             Role role = Choices.Of("a role", NodesFormat.Roles).Read(name);
             all.AddRange(shares.Select(placed => (role, placed.Region, placed.Share)));
-            if (all.Where(placed => placed.Role == role).Sum(placed => placed.Share) is > StudyFormat.Everything and var sum)
+            long sum = all.Where(placed => placed.Role == role).Sum(placed => placed.Share);
+            if (sum > StudyFormat.Everything)
                 throw name.At.Error(
                     $"the shares of {name.Text} nodes add up to {Scalars.Percent.TextOf(sum)}; write at most 100%");
         }

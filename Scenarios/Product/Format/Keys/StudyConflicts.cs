@@ -72,6 +72,8 @@ internal static class StudyConflicts
 
     private static readonly string[] OtherQuestions = ["map", "tune"];
 
+    private static readonly string[] RefusedKeys = [.. Derived, .. OtherQuestions];
+
     /// <summary>
     /// The scenario keys that need a paired comparison of sets, which a study with <c>rare-cause</c> does not make.
     /// </summary>
@@ -85,26 +87,28 @@ internal static class StudyConflicts
 
     /// <summary>Whether the scenario has a study that forbids the key, regardless of its value.</summary>
     public static bool IsRefused(YamlMapping scenario, string key) =>
-        scenario.Find(StudyFormat.Key.Key) is not null
-        && Derived.Concat(OtherQuestions).Contains(key);
+        scenario.Find(StudyFormat.Key.Key) is not null && RefusedKeys.Contains(key);
 
     /// <summary>Whether a key can be added to a scenario without conflicting with an <c>upgrade-study</c>.</summary>
     /// <param name="scenario">The scenario as written.</param>
     /// <param name="above">The enclosing section's key; empty for the top level.</param>
-    public static bool Allows(YamlMapping scenario, string above, string key) =>
-        scenario.Find(StudyFormat.Key.Key) is null
-            ? key != StudyFormat.Key.Key
-                || Derived.Concat(OtherQuestions).All(other => scenario.Find(other) is null)
-            : above switch
-            {
-                "" => !IsRefused(scenario, key),
-                "conditions" or "instead" => key is not "upgrade",
-                "sets" => !IsRefused(scenario, key) && key is not "epoch" && !IsCount(key),
-                "protocol" => !DerivedProtocol.Contains(key),
-                "epoch" => key is "target-view-time",
-                "pipeline" => key is not "behaviours",
-                _ => above != DivergenceWindowFormat.Key.Key,
-            };
+    public static bool Allows(YamlMapping scenario, string above, string key)
+    {
+        if (scenario.Find(StudyFormat.Key.Key) is not null) return FitsStudy(above, key);
+        // Only the study itself can then cause a conflict.
+        return key != StudyFormat.Key.Key || RefusedKeys.All(refused => scenario.Find(refused) is null);
+    }
+
+    private static bool FitsStudy(string above, string key) => above switch
+    {
+        "" => !RefusedKeys.Contains(key),
+        "conditions" or "instead" => key is not "upgrade",
+        "sets" => !RefusedKeys.Contains(key) && key is not "epoch" && !IsCount(key),
+        "protocol" => !DerivedProtocol.Contains(key),
+        "epoch" => key is "target-view-time",
+        "pipeline" => key is not "behaviours",
+        _ => above != DivergenceWindowFormat.Key.Key,
+    };
 
     /// <summary>Rejects scenario keys that conflict with its <c>upgrade-study</c>.</summary>
     /// <exception cref="ScenarioException">A key conflicts with the study.</exception>
@@ -217,7 +221,7 @@ internal static class StudyConflicts
         YamlMapping keys => keys with
         {
             Entries = [.. keys.Entries.Where(entry => !isProtocol || !IsEmptyDerivedList(entry))
-                .Select(entry => entry with { Value = WithoutDerivedLists(entry.Value, entry.Key.Text is "protocol") })],
+                .Select(kept => kept with { Value = WithoutDerivedLists(kept.Value, kept.Key.Text is "protocol") })],
         },
         _ => node,
     };
@@ -239,8 +243,8 @@ internal static class StudyConflicts
         RefuseBehaviours(set);
         RefuseDerivedProtocol(set.Find("protocol"));
         Refuse(set.Find(StudyFormat.InSet.Key), key => FindStudyField(key)?.SharedBecause is not null,
-            key => $"'{key}' cannot differ between sets, as {FindStudyField(key)!.SharedBecause}; write it in the scenario's "
-                + "'upgrade-study'");
+            key => $"'{key}' cannot differ between sets, as {FindStudyField(key)!.SharedBecause}; write it in the "
+                + "scenario's 'upgrade-study'");
     }
 
     private static Field? FindStudyField(string key) => InputList.Called($"{StudyFormat.Key.Key}.{key}")?.Field;

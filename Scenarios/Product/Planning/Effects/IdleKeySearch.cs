@@ -74,7 +74,7 @@ internal sealed class IdleKeySearch(Closure files, FileFormat format)
     {
         try
         {
-            return ScenarioFile.Resolve(text, format, files, variant);
+            return new ScenarioResolver(files, format).Resolve(text, variant);
         }
         catch (ScenarioException)
         {

@@ -77,11 +77,10 @@ internal sealed class StudyEstimates
             if (other is { IsInput: false, Study: null }) return null;
             try
             {
+                ScenarioResolver resolver = new(files, scenario.Format);
                 Scenario varied = other.IsInput
-                    ? ScenarioFile.Resolve(
-                        StudyInputs.Applied(text, other, source.Sets[arm]), scenario.Format, files, null)
-                    : ScenarioFile.Resolve(
-                        text, scenario.Format, files, OtherWorlds.NameOf((input.Name.Text, other.Name.Text)));
+                    ? resolver.Resolve(StudyInputs.Applied(text, other, source.Sets[arm]), variantName: null)
+                    : resolver.Resolve(text, OtherWorlds.NameOf((input.Name.Text, other.Name.Text)));
                 if (varied.World is not null && varied.Cancelled.Any(one => ArmOf(one.Set) == arm)) return null;
                 return ScheduleEstimator.Of(varied, arm, estimate.Schedules) is { Share: var share }
                     ? new InputLevel(other.Name.Text, other.Phrase, share)

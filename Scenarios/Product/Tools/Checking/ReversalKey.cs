@@ -16,7 +16,7 @@ internal static class ReversalKey
         if (answer.Turned.Count > 0)
             turns.Add($"turns to {Named(answer.Turned, variant => $"{variant.VerdictName} with {variant.Name}")}");
         if (answer.MayTurn.Count > 0)
-            turns.Add($"may turn with {Named(answer.MayTurn, variant => $"{variant.Name} ({SoFar(answer, variant)})")}");
+            turns.Add($"may turn with {Named(answer.MayTurn, varied => $"{varied.Name} ({SoFar(answer, varied)})")}");
         return $"{scenario}: {answer.Question.Text}: {answer.Assumed.VerdictName} {string.Join("; it ", turns)}";
     }
 

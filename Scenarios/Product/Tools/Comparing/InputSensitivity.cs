@@ -61,8 +61,8 @@ internal sealed class InputSensitivity
         Simulated = simulated;
         Result = new VariedInputs([.. simulated.Select(one => one.Name)], estimated, reversals, skipped);
 
-        Scenario Varied(string variant) =>
-            ScenarioFile.Resolve(source.Text with { Seeds = [scenario.Seeds[0]] }, scenario.Format, files, variant);
+        Scenario Varied(string variant) => new ScenarioResolver(files, scenario.Format)
+            .Resolve(source.Text with { Seeds = [scenario.Seeds[0]] }, variant);
     }
 
     /// <summary>The variants that need simulation.</summary>

@@ -72,9 +72,10 @@ internal sealed class ModelVariants
         WrittenScenario text = ScenarioFormat.Section.Read(LoneScenario.Of(file.Files.Root, scenario));
         try
         {
+            ScenarioResolver resolver = new(file.Files, scenario.Format);
             foreach (string name in text.Conditions.Where(one => one.World.Entries.Count > 0)
                 .Select(one => $"{one.Name.Text},{variant}").Prepend(variant))
-                ScenarioFile.Resolve(text with { Seeds = [scenario.Seeds[0]] }, scenario.Format, file.Files, name);
+                resolver.Resolve(text with { Seeds = [scenario.Seeds[0]] }, name);
             return true;
         }
         catch (ScenarioException wrong)

@@ -1,0 +1,189 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Turns a scenario as written into a validated one: merges its layers, and expands its study.</summary>
+internal sealed class ScenarioResolver(Closure files, FileFormat format)
+{
+    /// <param name="variantName">The condition or model variant; null for the base case.</param>
+    public Scenario Resolve(WrittenScenario written, string? variantName)
+    {
+        written = ScriptLength.Applied(written, variantName, Resolve);
+        if (written.ProfileWithFlags is { } profile) return Merge(written, profile, variantName);
+        // Pasted flags change the profile, so apply them first, and then resolve again.
+        return new PastedFlags(written, ReadProfile(written.Profile), next => Resolve(next, variantName)).Resolved();
+    }
+
+    private Profile ReadProfile(YamlScalar name) => ProfileName.IsPath(name.Text) || files.IsPacked(name.Text)
+        ? Profile.Read(files.Include(name))
+        : Profile.Named(name.Text);
+
+    private Scenario Merge(WrittenScenario written, Profile profile, string? variantName)
+    {
+        WrittenScenario unexpanded = written = written with { State = written.State?.Read(files.Include) };
+        SnapshotLayer? snapshot = written.State is { Snapshot: { } saved, At: var place }
+            ? new SnapshotLayer(saved, profile, place, written.World)
+            : null;
+        profile = snapshot?.Profile ?? profile;
+        if (OrderingExpansion.IsAsked(written)) written = OrderingExpansion.Of(written) with { Seeds = written.Seeds };
+        OtherWorlds variants = new(written, profile) { Files = files };
+        (IReadOnlyList<OtherWorld> below, IReadOnlyList<OtherWorld> above) = variants.LayersOf(variantName);
+        if (written.Study is not null)
+            written = StudyExpansion.Of(written, profile, files, above) with { Seeds = written.Seeds };
+        IReadOnlyList<WrittenSet> writtenSets = written.Expanded is { Source: { } source, Arms: var arms }
+            ? [.. source.Sets.Zip(arms, (set, arm) => set with { Name = arm.Set })]
+            : written.Sets;
+        written = written with { Sets = [.. written.Sets.Select(set => Overrides.Under(set, above))] };
+        ProfileLayers layers = new(written, profile, [.. below.Select(layer => layer.World), written.World,
+            .. above.Select(layer => layer.World)])
+        { Variants = [.. below, .. above] };
+
+        SetResolver resolver = new(written, profile, layers, files);
+        CommitteeSize[] committees = written.Map is null ? CommitteeFormat.Of(written.Sets, resolver.Nodes) : [];
+        CommitteeFormat.Check(written with { Sets = resolver.Written }, format, committees, resolver.Nodes);
+        SetPopulation population = resolver.PopulationOf(resolver.Written[0]);
+        var troubles = Troubles.Of(written, profile, set: null, layers.Variants);
+        ScenarioGrid? grid = written.Grid is null ? null : ScenarioGrid.Of(written.Grid, layers.Upgrade);
+        IReadOnlyList<ParameterSet> sets = resolver.All(grid);
+        WrittenProtocol? protocol = written.Grid is null ? layers.Protocol() : null;
+        // The scenario's upgrade may be incomplete if every set overrides it, so read it only if used.
+        WrittenUpgrade? upgrade = sets.Any(set => set.Upgrade is null) ? layers.Upgrade() : null;
+        WrittenPipeline? pipeline = layers.PipelineFor(
+            population.Nodes.Concat(sets.SelectMany(set => set.Population?.Nodes ?? [])),
+            isNeeded: protocol is not null || grid is not null);
+        var scenario = new Scenario
+        {
+            Name = OtherWorlds.NameIn(written.NameAt.Text, variantName),
+            World = variantName,
+            Question = written.Question,
+            Tags = written.Tags,
+            Descriptions =
+                written.Expanded?.Descriptions ?? SetFormat.Descriptions(written.Sets.Select(set => (set.Name, set))),
+            DifferingValues = new(() => SetValues.Of(written, writtenSets, sets, layers)),
+            Profile = profile.Name,
+            ProfileHasSchedule = profile.HasSchedule,
+            Nodes = population.Nodes,
+            IsResized = resolver.Written.Any(set => set.Counts.Entries.Count > 0),
+            NodesAt = layers.PlaceOf(WorldFormat.Nodes),
+            Notes = [.. YamlMistake.CutAt(files.Root, written.QuestionAt), .. resolver.Notes,
+                .. written.Expanded?.Notes ?? [], .. snapshot?.Notes ?? [], .. FindNotes(written, unexpanded)],
+            CommaNotes = unexpanded.CommaNotes,
+            Inputs = new WrittenInputs(unexpanded, written.Expanded?.Source?.Sets ?? unexpanded.Sets,
+                usesPlacement: resolver.List?.Nodes.Any(node => node.Region is null) ?? true),
+            VariantLayers = (below, above),
+            Network = population.Network,
+            RegionsAt = population.RegionsAt,
+            Written = layers.Written,
+            Inherited = layers.Inherited,
+            OfProfile = profile.World,
+            Processing = layers.Processing(),
+            Pipeline = pipeline,
+            Protocol = protocol,
+            Calibrations = layers.Calibrations,
+            Assumed = variants.Assumed,
+            Cancelled = [.. (variantName is null ? variants.Written : [variantName])
+                .SelectMany(variant => variants.CancelledIn(variant, writtenSets)).Distinct()],
+            Conditions = [.. written.Conditions.Select(condition => condition.Name.Text)],
+            Chances = Chances.Of(written.Conditions),
+            Challenge = [.. written.Challenge.Select(name => name.Text)],
+            Troubles = troubles,
+            Faults = troubles.Faults,
+            Outages = troubles.Outages,
+            Liars = troubles.Liars,
+            OwnCell = new(() => resolver.OwnCell(sets)),
+            Upgrade = CompressionFormat.Raised(upgrade, written.Compression),
+            Sets = [.. sets.Select(set => written.Compression is null ? set
+                : set with { Upgrade = CompressionFormat.Raised(set.Upgrade, written.Compression) })],
+            Compression = written.Compression is not { } compression ? null : compression with
+            {
+                ShortensLateness = sets.Any(set => WaitRules.ScaledWait(set.Upgrade ?? upgrade) is not null),
+            },
+            Map = written.Map is { } map ? new ScenarioMap(map) : null,
+            Grid = grid,
+            DivergenceWindow = written.DivergenceWindow,
+            ScriptWindow = written.ScriptWindow,
+            Seeds = written.Seeds,
+            HasBareSeed = written.HasBareSeed,
+            Length = written.Length,
+            WarmupViews = written.WarmupViews ?? UsualWarmup.Of(written, upgrade, protocol, sets, pipeline),
+            Expectations = written.Expectations,
+            Format = format,
+            MayHalt = written.MayHalt ?? format.MayHalt,
+            Decides = written.Decides,
+            Limits = written.Limits,
+            Criteria = written.Criteria with
+            {
+                Committees = committees,
+                IsScripted = written.Expanded is null,
+                Choices = SetChoices.Of(sets),
+                Timings = sets.DistinctBy(set => set.Name).ToDictionary(
+                    set => set.Name, set => new SetTiming(set.Epoch.TargetView, set.Parameters)),
+            },
+            Tune = written.Tune,
+            Unchecked = unexpanded.Unchecked,
+        };
+        if (written.Expanded is { } study) scenario = AddStudy(scenario, study);
+        Check(scenario, written);
+        return written.Expanded is null ? scenario : ScenarioPremises.Described(scenario, written.Expanded.Details);
+    }
+
+    /// <summary>Notes on what was probably not meant as it was written.</summary>
+    private IEnumerable<string> FindNotes(WrittenScenario written, WrittenScenario unexpanded) =>
+    [
+        .. Flags.Notes(written.World.Find(WorldFormat.Parameters.Key)), .. written.Sets.SelectMany(set => set.Notes),
+        .. AmbiguousNumbers.Notes(written.Source), .. unexpanded.CommaNotes,
+        .. written.Sets.Select(set => set.Description?.At).OfType<Place>().Distinct()
+            .SelectMany(at => YamlMistake.CutAt(files.Root, at)),
+    ];
+
+    private static Scenario AddStudy(Scenario scenario, ExpandedStudy study) => scenario with
+    {
+        IsStudy = true,
+        Caveats = study.Caveats,
+        StudyPremises = study.Premises,
+        Expansion = study.Scenario,
+        StudyActivation = study.Activation,
+        ExpectedActivation = study.ExpectedActivation,
+        Arms = study.Arms,
+        ChangesOnlyRules = study.ChangesOnlyRules,
+        TestsLiveness = study.TestsLiveness,
+        StudyDecides = study.Decides,
+        ArmMechanisms = study.ArmMechanisms,
+        EstimatedArms = study.EstimatedArms,
+        StudySource = scenario.World is null ? study.Source : null,
+        Joiners = study.Joiners,
+        OrderingArms = study.OrderingArms,
+        Clocks = study.Clocks,
+    };
+
+    private static void Check(Scenario scenario, WrittenScenario written)
+    {
+        PlanRules.Refuse(scenario);
+        if (written.DivergenceWindow?.LastHeight is { } last
+            && written.Source?.Find(DivergenceWindowFormat.Key.Key) is { } window)
+            PlannedLength.Of(scenario).Refuse(window.At, "last height", last);
+        ParameterSet[] sharing = [.. scenario.Sets.Where(SharesNetwork)];
+        if (sharing.Length > 0) CheckSharedNetwork(scenario with { Sets = sharing });
+        foreach (ParameterSet set in scenario.Sets)
+        {
+            Scenario effective = scenario.In(set);
+            PlanRules.Refuse((effective, set));
+            if (SharesNetwork(set)) ResolvedScenario.OfAnySeed(effective);
+            else CheckSharedNetwork(effective with { Sets = [set] });
+        }
+
+        bool SharesNetwork(ParameterSet set) => !NodeGroups.AreIn(scenario.In(set))
+            && set is { Protocol: null, Upgrade: null, Population: null, Pipeline: null, Troubles: null };
+    }
+
+    private static void CheckSharedNetwork(Scenario scenario)
+    {
+        PlanRules.Refuse(new SetsSharingNetwork(scenario));
+        ResolvedScenario.OfAnySeed(scenario);
+        if (scenario.Protocol is not { Members.Count: > 0 }) return;
+        // Check the first 1,000 seeds now; the others are checked when their runs are planned.
+        foreach (ulong seed in scenario.Seeds.Take(1_000)) ResolvedScenario.Under(scenario, seed);
+    }
+}
