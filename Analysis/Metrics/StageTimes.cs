@@ -23,9 +23,6 @@ internal sealed class StageTimes(RunSpec spec, TransactionAccount account) : ISt
     /// <summary>How long a transaction may take to be covered. This bounds the memory in a stall.</summary>
     public SimDuration Kept { get; init; } = TransactionAccount.LongestReport;
 
-    /// <summary>How many entries for blocks it holds.</summary>
-    public int Held => blocks.Count + unsealed.Count;
-
     public void On(in TraceEvent entry)
     {
         switch (entry.Notice)

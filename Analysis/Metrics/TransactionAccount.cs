@@ -30,8 +30,6 @@ internal sealed class TransactionAccount(ulong expiry)
 
     public ulong FinalizedHeight { get; private set; }
 
-    public int Held => open.Count + unsealedByHeight.Count;
-
     /// <summary>Null for a closed record, and for the nodes' own transactions.</summary>
     public TransactionRecord? Find(TransactionId id) => byId.Find(id.Value);
 

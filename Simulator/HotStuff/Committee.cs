@@ -49,7 +49,7 @@ public sealed class Committee
     public ulong HeaviestWeight { get; }
 
     /// <summary>Smallest weight above two thirds of the total.</summary>
-    public ulong WeightToCertify { get; private init; }
+    public ulong WeightToCertify { get; }
 
     /// <summary>Smallest weight above one third of the total.</summary>
     public ulong WeightToTimeout { get; }

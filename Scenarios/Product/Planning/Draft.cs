@@ -57,10 +57,6 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
     private static readonly (string Key, string Value)[] Fillers =
         [("name", "unnamed"), ("question", "Why?"), ("seeds", "1")];
 
-    /// <summary>The names of all validation rules that a draft may skip.</summary>
-    internal static IEnumerable<string> RuleNames =>
-        Parts.SelectMany(part => part.Rules).Concat(Skippable.SelectMany(one => one.Rules.Append(one.Rule)));
-
     /// <summary>Returns the draft without the cause of an error; null if validation cannot reliably continue.</summary>
     public Draft? Without(ScenarioException error)
     {

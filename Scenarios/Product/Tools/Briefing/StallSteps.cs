@@ -9,7 +9,6 @@ internal static class StallSteps
 {
     public const string Question = "What if a node fails, or the network stalls?";
     public const string GoThere = $"Go to '{Question}'";
-    public const string WaitOrGo = $"Repeat the check while LAGGING improves, or else go to '{Question}'";
     public const string Comparing = "Compare the unsealed results";
     public const string NoTransactions = "Blocks are sealed, but new transactions are not.";
 

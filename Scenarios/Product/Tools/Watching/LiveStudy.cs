@@ -19,10 +19,7 @@ namespace FlowSim.Scenarios.Watching;
 /// <param name="Data">The result, serialized for the HTML report.</param>
 /// <param name="Seeds">Number of seeds evaluated.</param>
 /// <param name="OfSeeds">Total number of seeds.</param>
-internal sealed record LiveScreen(ScenarioResult Result, string Data, int Seeds, int OfSeeds)
-{
-    public bool IsInterim => Seeds < OfSeeds;
-}
+internal sealed record LiveScreen(ScenarioResult Result, string Data, int Seeds, int OfSeeds);
 
 /// <summary>Progress of a draft's runs.</summary>
 /// <param name="Share">The finished fraction of the uncached runs.</param>

@@ -107,7 +107,7 @@ public sealed class StageTimesTests
             RunSpec spec = Planned("", more, seconds).Spec;
             var watch = new Watch(spec, 0) { All = new(spec, keptSeconds) };
             Simulation.Run(spec, [watch]);
-            return watch.All.Stages.Held;
+            return PrivateFields.CountEntries(watch.All.Stages, "blocks", "unsealed");
         }
     }
 

@@ -192,7 +192,13 @@ public sealed class AllErrorsTests
     }
 
     [Test]
-    public void The_rules_that_are_skipped_exist() =>
-        Assert.That(Draft.RuleNames.Except(PlanRules.All.Select(rule => rule.Name)),
-            Is.Empty);
+    public void The_rules_that_are_skipped_exist()
+    {
+        var parts = PrivateFields.ReadStatic<(string Path, string[] Rules)[]>(typeof(Draft), "Parts");
+        var skippable = PrivateFields.ReadStatic<(string Rule, string[] Rules)[]>(typeof(Draft), "Skippable");
+        IEnumerable<string> skipped = parts.SelectMany(part => part.Rules)
+            .Concat(skippable.SelectMany(entry => entry.Rules.Append(entry.Rule)));
+        Assert.That(skipped, Is.Not.Empty);
+        Assert.That(skipped.Except(PlanRules.All.Select(rule => rule.Name)), Is.Empty);
+    }
 }

@@ -224,7 +224,8 @@ public sealed class LiveSessionTests
         using LiveSession session = Open(File.ReadAllText(tiny.Scenario));
         MemoryRuns records = RecordsOf(tiny);
         session.Set("KI", "0.2");
-        Assert.That(Show(session, records, tiny)[^1].IsInterim, Is.False);
+        LiveScreen last = Show(session, records, tiny)[^1];
+        Assert.That(last.Seeds, Is.EqualTo(last.OfSeeds));
         Assert.That((records.Simulated, tiny.Records().Count), Is.EqualTo((12, 6)), "only the file's runs are stored");
         session.Set("KI", "0.06");
         List<LiveScreen> screens = Show(session, records, tiny);
