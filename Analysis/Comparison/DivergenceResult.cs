@@ -55,6 +55,9 @@ public sealed record DivergenceResult(
             needFirstStarts))])
         { Networks = [.. arms.Select(arm => NetworkSize.From(arm.Nodes ?? nodes)).Distinct()] };
     }
+
+    /// <summary>Whether some arm measured the latencies around its rollout.</summary>
+    internal bool HasImpact => Arms.Any(arm => arm.Impact?.Measures.Count > 0);
 }
 
 /// <summary>How often the nodes of one role diverged.</summary>

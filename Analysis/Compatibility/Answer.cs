@@ -108,8 +108,27 @@ public static partial class SensitivityText
             + (answer.Reference is null && SensitivityStatement.Values(answer) is { } range ? $" {range}" : ""));
 }
 
-public static partial class AnswerTable
+public static partial class DivergenceAnswer
 {
+    /// <summary>Builds the summary with errors and warnings.</summary>
+    /// <param name="isShort">Whether to name only the first few arms that have a kind of failure.</param>
+    public static Statement Of(DivergenceResult result, bool isShort)
+    {
+        Claims rates = Of(result) with { Conclusion = Conclusion(result) };
+        Statement statement = Composer.Of(Framed(result), [rates], FindingCatalogue.Of(Framed(result), isShort));
+        return statement with { Diagnostics = DiagnosticsOf(result, isShort) };
+    }
+}
+
+/// <summary>The table that accompanies the conclusion of a comparison of parameter sets.</summary>
+public static class AnswerTable
+{
+    /// <summary>
+    /// The metrics in the table for two sets: primary metrics, others that the scenario names, then headline metrics.
+    /// </summary>
+    public static IReadOnlyList<JudgedMetric> Shown(JudgedStudy judged, IReadOnlySet<string> named) =>
+        [.. SetEvaluation.InOrder(judged, named).Take(ResultTables.MostRows)];
+
     /// <summary>The first table of the study's statement.</summary>
     /// <param name="named">Metrics that the scenario names besides its primary metrics.</param>
     public static SummaryTable Of(JudgedStudy judged, IReadOnlySet<string> named) =>

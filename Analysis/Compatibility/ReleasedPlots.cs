@@ -56,7 +56,7 @@ public sealed record DivergencePlot(DivergenceResult Result) : Picture
     internal override IEnumerable<string> Footnotes => Plotted.Footnotes;
 
     private ChartPicture Plotted => ReleasedPlots.Titled(Result.Scenario,
-        new DivergenceOverview(ResultText.Frame([]) with { Divergence = Result }).Headline);
+        new DivergenceOverview(FindingCatalogue.Frame([]) with { Divergence = Result }).Headline);
 
     protected override Plot Draw(bool isSvg) => Plotted.Drawn();
 }

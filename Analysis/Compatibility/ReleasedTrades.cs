@@ -9,7 +9,7 @@ public sealed partial record Trades
 {
     /// <summary>The plot for a tune search, with each set's parameter values.</summary>
     public static Trades? Of(JudgedStudy judged, TuneResult tune) => Of(judged, tune, set =>
-        set == tune.Today ? "today's values" : TuneText.Changes(tune.Find(set)));
+        set == tune.Today ? "today's values" : SetDescriptions.ListChanges(tune.Find(set)));
 
     private static Trades? Of(JudgedStudy judged, TuneResult tune, Func<string, string> told)
     {

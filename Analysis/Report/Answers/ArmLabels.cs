@@ -164,4 +164,10 @@ internal sealed class ArmLabels
             one with { Set = Of(one.Set), BeatenBy = one.BeatenBy is { } gain ? Of(gain) : null })],
         Estimates = Of(tested.Estimates),
     };
+
+    public static StudyArm ArmOf(ScenarioResult result, string set) => result.Arms.First(arm => arm.Set == set);
+
+    /// <summary>An arm's name, marked if flow-go lacks its strategy or safeguard.</summary>
+    public static string Qualified(DivergenceArm arm) =>
+        arm.Name + (arm.Drawback is null ? "" : NotInFlowGo);
 }

@@ -12,7 +12,7 @@ internal static class Composer
     {
         Claims[] all = [.. topics.OfType<Claims>().OrderBy(one => (!Leads(one), one.Topic))];
         Claims? lead = all.FirstOrDefault(Leads);
-        bool tellsOutcomes = OutcomeAnswer.Applies(result);
+        bool tellsOutcomes = AnswerForm.IsOfOutcomes(result);
         AnswerClaim[] problems = tellsOutcomes ? [] : [.. GravestProblems.Of(result, diagnostics, lead)];
         return new Statement("")
         {
@@ -49,12 +49,13 @@ internal static class Composer
 
     public static AnswerParts PartsOf(Statement statement)
     {
-        ScenarioResult source = statement.Source ?? ResultText.Frame([]), result = new ArmLabels(source).Labelled();
+        ScenarioResult source = statement.Source ?? FindingCatalogue.Frame([]);
+        ScenarioResult result = new ArmLabels(source).Labelled();
         IEnumerable<LabelledLine> assumptions = statement.Claims.Where(claim => claim.Place is ClaimPlace.Assumptions)
             .OrderBy(claim => claim.Topic is not Topic.Model).GroupBy(claim => claim.Label!)
             .Select(row => new LabelledLine(row.Key, Paragraph(row)));
         Outcomes outcomes = new(result, statement.Diagnostics);
-        OutcomeAnswer? told = OutcomeAnswer.Applies(result) ? new(outcomes) : null;
+        OutcomeAnswer? told = AnswerForm.IsOfOutcomes(result) ? new(outcomes) : null;
         KeyTable? results = KeyLegend.AddedTo(ResultsTable.Of(result, statement, new SetDescriptions(source)));
         IReadOnlyList<LabelledLine> sets = results?.Sets ?? [];
         if (!HasResults(statement, told)) results = null;
@@ -87,12 +88,12 @@ internal static class Composer
 
     public static AnswerDetails DetailsOf(Statement statement)
     {
-        ScenarioResult result = new ArmLabels(statement.Source ?? ResultText.Frame([])).Labelled();
+        ScenarioResult result = new ArmLabels(statement.Source ?? FindingCatalogue.Frame([])).Labelled();
         ILookup<bool, string> isNote = statement.Claims
             .Where(claim => claim.Place is ClaimPlace.Details)
             .ToLookup(claim => claim.Rank >= ClaimRank.Caveat, claim =>
                 (claim.Label is null ? "" : $"{claim.Label}: ") + AnswerLines.InOneLine(claim.Sentence));
-        OutcomeAnswer? told = OutcomeAnswer.Applies(result) ? new(new Outcomes(result, statement.Diagnostics)) : null;
+        OutcomeAnswer? told = AnswerForm.IsOfOutcomes(result) ? new(new Outcomes(result, statement.Diagnostics)) : null;
         IEnumerable<string> values = HasResults(statement, told) ? [] : statement.Values.Select(one => one.Text);
         return new AnswerDetails(
             [.. isNote[false].Prepend(statement.Size).Concat(values).Where(text => text.Length > 0)],

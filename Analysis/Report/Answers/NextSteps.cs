@@ -20,7 +20,7 @@ internal static class NextSteps
         bool hasVerdicts = outcomes is null or { ComparesMetrics: true };
         bool isShort = hasVerdicts ? NeededDuration.PrecedesSeeds(result) : NeededDuration.CutsPlanShort(result);
         string? duration = isShort ? NeededDuration.Of(result) : null;
-        if (duration is null && hasVerdicts && ShortTailText.Advice(result) is { } advice)
+        if (duration is null && hasVerdicts && NeededDuration.AdviceOnTails(result) is { } advice)
             yield return new LabelledLine("lengthen", advice);
         if (duration is not null)
         {

@@ -20,7 +20,7 @@ internal static class RankedSweep
         {
             { Rank: ClaimRank.Conclusion, Topic: Topic.Study or Topic.Sweep } =>
                 claim with { Topic = Topic.Study, Sets = [.. Favoured(ranked).Distinct()] },
-            { Rank: ClaimRank.Conclusion } when OutcomeAnswer.Applies(result.Shown) =>
+            { Rank: ClaimRank.Conclusion } when AnswerForm.IsOfOutcomes(result.Shown) =>
                 claim with { Sets = [.. Favoured(ranked).Distinct()] },
             { Topic: Topic.Sweep, Label: "seeds" } => claim with { Topic = Topic.Study },
             _ => claim,

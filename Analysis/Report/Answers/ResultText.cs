@@ -50,20 +50,14 @@ public static class ResultText
     }
 
     /// <summary>A result's findings, most severe first.</summary>
-    public static IReadOnlyList<ResultFinding> FindingsOf(ScenarioResult result)
-    {
-        ArmLabels labels = new(result);
-        ScenarioResult labelled = labels.Labelled();
-        return [.. FindingCatalogue.Of(labelled, isShort: false)
-            .SelectMany(one => one.Findings(labelled, labels.SetOf))];
-    }
+    public static IReadOnlyList<ResultFinding> FindingsOf(ScenarioResult result) => FindingCatalogue.List(result);
 
     /// <summary>One line for the summary of a file: the kinds of failure, then the report's conclusion.</summary>
     public static string Summary(ScenarioResult result)
     {
         Statement statement = Of(result);
         return string.Concat(ProblemRows.InOrder(statement.Diagnostics).Select(one => $"{one.Code}; "))
-            + (OutcomeAnswer.Applies(result.Shown) ? statement.At(ClaimRank.Conclusion)[0] : statement.Conclusion);
+            + (AnswerForm.IsOfOutcomes(result.Shown) ? statement.At(ClaimRank.Conclusion)[0] : statement.Conclusion);
     }
 
     /// <summary>
@@ -71,21 +65,6 @@ public static class ResultText
     /// rest.
     /// </summary>
     public static int Rank(ScenarioResult result) => Triage.Of(result).Rank;
-
-    /// <summary>
-    /// An empty result. Callers fill in one part, so that the finding detectors can run on that part alone.
-    /// </summary>
-    internal static ScenarioResult Frame(IReadOnlyList<string> sets) => new()
-    {
-        Scenario = "",
-        Question = "",
-        Kind = StudyKind.Single,
-        Nodes = 0,
-        Seeds = 0,
-        Runs = 0,
-        PlannedRuns = 0,
-        Sets = sets,
-    };
 
     private static string Size(ScenarioResult result)
     {

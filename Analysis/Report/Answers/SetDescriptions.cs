@@ -7,6 +7,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The sets' descriptions, by each name that tables and charts give a set.</summary>
 internal sealed class SetDescriptions(ScenarioResult result)
 {
+    private const string Release = "needs a flow-go release";
+
     /// <summary>A legend has room for this many letters of a description.</summary>
     private const int MostInLegend = 40;
 
@@ -137,4 +139,13 @@ internal sealed class SetDescriptions(ScenarioResult result)
         name.Length > 0 && Regex.IsMatch(text, $@"(?<![\w.-]){Regex.Escape(name)}(?!\.?[\w-])");
 
     private static string NameIn(string label) => label.Split([" (", ", "], StringSplitOptions.None)[0];
+
+    /// <summary>Lists the changed parameters: <c>KI 0.06 (now 0.6; needs a flow-go release)</c>.</summary>
+    public static string ListChanges(ProposedSet set) =>
+        set.Changes.Count == 0 || set.HasOtherChanges ? NameProposal(set)
+        : string.Join(", ", set.Changes.Select((one, i) => $"{one.Name} {one.Value} (now {one.Today}"
+            + (set.NeedsRelease && i == set.Changes.Count - 1 ? $"; {Release})" : ")")));
+
+    private static string NameProposal(ProposedSet set) =>
+        $"the set {set.Set}{(set.NeedsRelease ? $" ({Release})" : "")}";
 }

@@ -19,7 +19,7 @@ internal static class TopicCatalogue
         ScenarioResult? own = result.Subject is AnswerSubject.Metrics ? result.Lowest?.VersusOwn : null;
         Claims study = own is null ? Study(result, marked)
             : Study(own, new ArmLabels(own).Marked() ?? own) with { Tables = [ResultBlocks.Details(result)] };
-        if (OutcomeAnswer.Applies(result)) study = new OutcomeAnswer(new Outcomes(result, findings)).AddedTo(study);
+        if (AnswerForm.IsOfOutcomes(result)) study = new OutcomeAnswer(new Outcomes(result, findings)).AddedTo(study);
         bool isRanked = study is { Favoured.Count: > 0, Key: null } && LatencySubject.DescribesSets(result)
             && result.Subject is not AnswerSubject.Liveness;
         if (isRanked || study.Has(ClaimRank.Drawback))
@@ -27,20 +27,20 @@ internal static class TopicCatalogue
         return
         [
             SymptomClaims.Of(result),
-            OverrideText.Of(result),
+            OverrideClaims.Of(result),
             UnchangedText.Of(result),
             RuleRolloutText.Of(result),
             LivenessText.Of(result),
             HaltRiskText.Of(result),
             ImpactText.Of(result),
-            LoadText.Of(result),
+            LoadClaims.Of(result),
             study,
             SweepOpening.Of(own ?? result),
             LowestCellText.Of(result),
             CurveText.OfStudy(result),
             SlownessText.Of(result),
             InputStatement.Of(result),
-            EstimateText.Of(result),
+            EstimateClaims.Of(result),
             IsOfArms(result) ? null : DivergenceAnswer.Of(result),
             RollbackText.Of(result),
             new(Topic.Divergence) { Values = RecoveryText.Values(result) },
@@ -62,7 +62,7 @@ internal static class TopicCatalogue
         if (IsOfArms(result)) return new ArmText(result).Of(marked);
 
         // Without a primary metric, the metrics are only evidence. A curve adds its own.
-        if ((OutcomeAnswer.Applies(result) && result is { Curve: null, Committees: null })
+        if ((AnswerForm.IsOfOutcomes(result) && result is { Curve: null, Committees: null })
             || (result.Subject.IsOfUpgrade() && result.Scoreboard.Count == 0))
         {
             return new Claims(Topic.Study)
@@ -71,7 +71,7 @@ internal static class TopicCatalogue
 
         return result.Subject switch
         {
-            AnswerSubject.RareCause => RareCauseText.Of(result.RareCause!),
+            AnswerSubject.RareCause => RareCauseClaims.Of(result.RareCause!),
             AnswerSubject.Orderings => LimitationsText.Of(result, result.Limitations!),
             AnswerSubject.Map => MapText.Of(result),
             AnswerSubject.Tune => new TuneText(result, result.Tune!).Of(),

@@ -3,25 +3,6 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Why a scenario needs attention, most severe first.</summary>
-/// <remarks>overview.js has a sentence for each numeric value.</remarks>
-internal enum Concern
-{
-    /// <summary>The scenario's status is not ok.</summary>
-    Failure,
-
-    /// <summary>A halt or any other symptom, whether or not it fails a check.</summary>
-    Halt,
-
-    Divergence,
-
-    /// <summary>Nodes processed blocks with the wrong software version, but by chance none diverged.</summary>
-    Exposure,
-
-    /// <summary>Any other warning.</summary>
-    Other,
-}
-
 /// <summary>A scenario's rank in its file's overview, in the terminal and the HTML report.</summary>
 /// <param name="Findings">The scenario's concerns, most severe first.</param>
 internal sealed record Triage(IReadOnlyList<Concern> Findings)

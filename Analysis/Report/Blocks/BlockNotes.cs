@@ -46,7 +46,7 @@ internal sealed class BlockNotes(ScenarioResult result, BlockRow[] rows, Func<Bl
     /// <summary>With several arms, a table of the details has the same.</summary>
     private string? ByKind(EstimateKey key)
     {
-        if (result.Divergence?.Arms is not [var only] || !ExposureTable.Applies(result)) return null;
+        if (result.Divergence?.Arms is not [var only] || !ShownMetrics.CountsExposure(result)) return null;
         string[] kinds = [.. from kind in new ExposureTable(result).ByKind(only)
                              let value = PartOf(kind, key.Metric)
                              where value is not ""

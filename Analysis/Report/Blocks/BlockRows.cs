@@ -67,7 +67,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     /// <summary>Why a value would mislead; null if it would not.</summary>
     private string? Obstacle(EstimateKey key)
     {
-        if (result.IsCancelled(key.Set, key.Condition)) return OverrideText.NotTested;
+        if (result.IsCancelled(key.Set, key.Condition)) return ContrastText.NotTested;
         if (!RunPeriods.Has(key.Metric)) return null;
         if (SamplePeriods.Of(result, key.Set, key.Condition) is not { IsDisturbed: true } own) return null;
         if (key.Metric is RunPeriods.RecoveryLength && 2 * own.UnsteadyRuns >= own.Runs) return NeverSettles;
@@ -94,7 +94,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     {
         if (row.Value is Unmeasured || Obstacle(row.Key!) is not null) return null;
         if (ContrastOf(row.Key!) is not { Verdict: not Claim.NotMeasured } change) return null;
-        return change.Verdict is Claim.Incomplete && NoVerdict.WithoutCases(change) is not null ? null : change;
+        return change.Verdict is Claim.Incomplete && ContrastText.SetWithoutCases(change) is not null ? null : change;
     }
 
     private Contrast? ContrastOf(EstimateKey key)

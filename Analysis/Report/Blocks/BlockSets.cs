@@ -82,7 +82,8 @@ internal sealed class BlockSets(ScenarioResult result)
     /// <summary>Explains the proposal of a search, or a set that is named after a strategy of flow-go.</summary>
     private string? Meaning(string set)
     {
-        if (result.Tune?.Proposals.FirstOrDefault(one => one.Set == set) is { } found) return TuneText.Changes(found);
+        if (result.Tune?.Proposals.FirstOrDefault(one => one.Set == set) is { } found)
+            return SetDescriptions.ListChanges(found);
         if (!result.Arms.Any(arm => (arm.Set, arm.Strategy) == (set, set))) return null;
         return set switch
         {
@@ -97,7 +98,7 @@ internal sealed class BlockSets(ScenarioResult result)
     private string Standing(string set)
     {
         if (result.Committees?.FirstOrDefault(one => one.Set == set) is { } size) return CommitteeText.Standing(size);
-        if (set == TuneText.RecommendedIn(result)) return "recommended";
+        if (set == ReadoutLeads.RecommendedByTune(result)) return "recommended";
         return result.Decision?.Ranking.FirstOrDefault(one => one.Set == set) switch
         {
             null or { IsEligible: true } => "",

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
@@ -33,7 +34,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
         if (blocks.SelectMany(block => block.Rows).Any(HasSurprisingChange)) notes.Add(PairedChange.Definition);
         int omitted = sets.All.Except(shown).Count();
         if (omitted > 0) notes.Add($"The details have {Count(omitted, "more set")}.");
-        if (SlownessText.Note(result) is { } slowness) notes.Add(slowness);
+        if (OnSlowness(result) is { } slowness) notes.Add(slowness);
         return new KeyTable(Caption(blocks), [], [], notes)
         {
             Blocks = UnderOneHeading(blocks),
@@ -175,4 +176,11 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     }
 
     private static string[] MetricsOf(ResultBlock[] blocks) => [.. blocks.Select(block => block.Rows[0].Key!.Metric)];
+
+    /// <summary>The note under Results; null for none.</summary>
+    private static string? OnSlowness(ScenarioResult result)
+    {
+        if (result.Causes is [] || AnswerForm.TellsSlowness(result)) return null;
+        return ShownMetrics.Asked(result).Any(SlowerNetworks.CanLower) ? NetworkText.SlowerIsNoGain : null;
+    }
 }

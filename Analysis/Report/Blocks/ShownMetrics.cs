@@ -51,7 +51,7 @@ internal static class ShownMetrics
         List<string> metrics = [.. Counts(result), .. deciding];
         if (HasExposure(deciding[0])) metrics.Add(ExposureMetrics.Diverged.Name);
         bool isExplained = HasExposure(deciding[0]) || deciding[0] == Tally.DivergedRuns.Metric;
-        if (isExplained && ExposureTable.IsInResults(result))
+        if (isExplained && ShowsExposure(result))
             metrics.AddRange([ExposureMetrics.Starts.Name, ExposureMetrics.Risk.Metric.Name]);
         return [.. metrics.DistinctBy(metric => ExposureFigures.Shown(result, metric))];
     }
@@ -74,7 +74,7 @@ internal static class ShownMetrics
     {
         if (!ReadoutLeads.CountsRuns(result)) yield break;
         yield return Tally.DivergedRuns.Metric;
-        if (result.Decision is null || ExposureTable.IsInResults(result)) yield break;
+        if (result.Decision is null || ShowsExposure(result)) yield break;
         if (result.Decides.Any(metric => RateMetrics.Find(metric) is not null)) yield break;
         foreach (RatePerCase rate in (RatePerCase[])[RateMetrics.Rejoin, RateMetrics.Upgrade])
         {
@@ -104,4 +104,31 @@ internal static class ShownMetrics
 
     private static IEnumerable<string> Estimated(ScenarioResult result) =>
         result.Estimates.Concat(result.ClientFinality).Select(one => one.Metric);
+
+    /// <summary>Whether the result counts execution nodes first, and has any.</summary>
+    public static bool CountsExposure(ScenarioResult result) => result.Divergence is { MainRole: Role.Execution } rates
+        && rates.Arms.Any(arm => arm.Exposure is not null);
+
+    /// <summary>Whether Results has exposed starts and their risk: if the scenario names them, or exposure ends by
+    /// itself in all sets.</summary>
+    public static bool ShowsExposure(ScenarioResult result) => CountsExposure(result)
+        && (result.Divergence!.Arms.All(arm => arm.Exposure is null or { IsZero: true } or { IsSplit: true })
+            || result.PrimaryMetrics.Concat(result.Limits.Select(limit => limit.Metric)).Select(MetricCatalogue.Named)
+                .Any(metric => metric == ExposureMetrics.Starts || metric == ExposureMetrics.Risk.Metric));
+
+    public static string MainMetric(ScenarioResult result) => result.RankingMetrics[0];
+
+    /// <summary>The deciding metrics in the written order. A study of divergence begins with the diverged runs.
+    /// </summary>
+    public static IEnumerable<string> OfCurve(ScenarioResult result)
+    {
+        if (result is { Curve: null, Arms: [] }) return result.Decides.DefaultIfEmpty(ArrivalObserver.FinalP50.Name);
+        if (result.Arms is []) return SweepCurve.MetricsOf(result);
+        if (AnswerSubjects.HasNoRisk(result)) return OfPrice(result).Take(1);
+        if (!ReadoutLeads.CountsRuns(result)) return result.Decides;
+        return result.Decides.Prepend(Tally.DivergedRuns.Metric).Distinct();
+    }
+
+    public static bool AreLoweredBySlowness(ScenarioResult result) =>
+        result.LoweredBySlowness is not [] && Asked(result).Intersect(result.LoweredBySlowness).Any();
 }

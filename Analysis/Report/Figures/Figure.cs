@@ -109,10 +109,6 @@ internal sealed record Figure(double Value, Notation Notation, Bound Bound = Bou
     /// <summary>A mean or share, with its 95% confidence interval.</summary>
     public static Figure Of(Estimate mean, Notation notation) => Of(IntervalEstimate.OfShare(mean)!, notation);
 
-    /// <summary>An estimate of an upgrade study.</summary>
-    public static Figure Of(string metric, IntervalEstimate estimate) =>
-        Of(estimate, Notation.For(metric, estimate.Value));
-
     /// <summary>A share of cases, nodes or runs; null without any.</summary>
     public static Figure? Of(Frequency count) => count.Shown is not { } rate ? null
         : Of(rate, Notation.Rate) with { Bound = count.Censored > 0 ? Bound.AtLeast : Bound.None };
@@ -189,7 +185,7 @@ internal sealed record Figure(double Value, Notation Notation, Bound Bound = Bou
     public override string ToString() => Words.Text;
 
     private static Prose NeverText(EndlessWaits waits) =>
-        Say($"never: {Notation.Share.Text(waits.Share)} were {LossText.Verb(waits.Refused, waits.Lost)}");
+        Say($"never: {Notation.Share.Text(waits.Share)} were {Strings.LossVerb(waits.Refused, waits.Lost)}");
 
     private static Prose Parenthesized(Prose? text) => text is null ? "" : Say($" ({text})");
 }

@@ -1,5 +1,3 @@
-using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
 
@@ -11,6 +9,9 @@ namespace FlowSim.Analysis.Report;
 /// <param name="Magnitude">Converts a value of 0 or more from its metric's unit, and rounds it.</param>
 internal sealed record Notation(string Unit, Func<double, string> Magnitude)
 {
+    /// <summary>The threshold for printing times in hours.</summary>
+    public static readonly SimDuration HoursFrom = SimDuration.FromSeconds(7_200);
+
     /// <summary>Whole percent, with decimals within one point of 0 or 100.</summary>
     public static readonly Notation Rate = new("%", share => Fixed(100 * share, RateDecimals(share)));
 
@@ -118,24 +119,7 @@ internal sealed record Notation(string Unit, Func<double, string> Magnitude)
     };
 
     /// <summary>The notation of points in time, up to the latest of them.</summary>
-    public static Notation ForTime(double latest) => latest < CompressionText.HoursFrom.TotalSeconds ? Seconds : Clock;
-
-    /// <summary>The notation that suits a value in an upgrade study. Its cells have their unit.</summary>
-    public static Notation For(string metric, double value)
-    {
-        MetricDefinition known = MetricCatalogue.Named(metric);
-        if (!known.IsOfWindow)
-        {
-            Notation usual = new MetricFormatter(metric, [value]).Notation;
-            return usual with { Unit = usual.UnitInWords };
-        }
-
-        if (known.Unit is "share") return Rate;
-        if (known == WindowMetrics.Downtime) return Downtime;
-        if (known == WindowMetrics.FinalizationStall) return ForDuration(value);
-        if (known.Unit is "s") return WithDecimals(0, " s");
-        return ExposureMetrics.IsCount(metric) ? MeanCount : WithDecimals(1, "");
-    }
+    public static Notation ForTime(double latest) => latest < HoursFrom.TotalSeconds ? Seconds : Clock;
 
     /// <param name="scale">The factor from the metric's unit to this one.</param>
     public static Notation WithDecimals(int decimals, string unit, double scale = 1) =>

@@ -7,6 +7,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Names, counts and lists in words.</summary>
 internal static class Strings
 {
+    public const int MostNamedSets = 3;
+
     /// <summary>The name of a kind, role or outcome in tables and CSV files: <c>old-version</c>.</summary>
     public static string NameOf<T>(T value)
         where T : struct, Enum => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
@@ -34,4 +36,25 @@ internal static class Strings
     public static string Capped(IEnumerable<string> names, string word) => names.ToArray() is { Length: > 30 } all
         ? Joined([.. all[..10], Invariant($"{all.Length - 10} more")], word)
         : Joined(names, word);
+
+    public static string LossVerb(long refused, long lost) => (refused, lost) switch
+    {
+        (0, _) => "lost",
+        (_, 0) => "refused",
+        _ => "refused or lost",
+    };
+
+    /// <summary>The singular of a predicate that begins with a verb in the plural.</summary>
+    public static string Singular(string predicate)
+    {
+        string verb = predicate.Split(' ')[0];
+        return verb switch
+        {
+            "cannot" => verb,
+            "are" => "is",
+            "have" => "has",
+            "crash" or "go" => verb + "es",
+            _ => verb + "s",
+        } + predicate[verb.Length..];
+    }
 }

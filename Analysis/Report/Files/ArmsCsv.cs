@@ -57,7 +57,7 @@ public static class ArmsCsv
                 new Column<(ScenarioResult Study, StudyArm Arm, MetricEstimate Of)>(level.Factor, "", row =>
                     row.Arm.Factors[i] is { Value: { } value } ? CsvFormat.Figure(value) : row.Arm.Factors[i].Text)),
         ], released: null,
-        result.Estimates.Select(estimate => (result, ArmText.ArmOf(result, estimate.Set), estimate)),
+        result.Estimates.Select(estimate => (result, ArmLabels.ArmOf(result, estimate.Set), estimate)),
         row => new Estimated(row.Of.Set, row.Of.Condition, row.Of.Estimate?.Censoring,
             MetricCatalogue.Named(row.Of.Metric))
         { OmitsFactors = true }, row => row.Of.VersusBaseline?.Difference?.Censoring);

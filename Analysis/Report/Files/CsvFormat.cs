@@ -1,6 +1,5 @@
 using System.IO;
 using CsvHelper;
-using CsvHelper.Configuration;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
@@ -10,14 +9,6 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The CSV dialect in every locale: comma separator, decimal point, line feed.</summary>
 public static class CsvFormat
 {
-    /// <summary>CsvHelper quotes only the line break that it writes, but readers also end a row at a carriage return.
-    /// </summary>
-    private static readonly CsvConfiguration Dialect = new(CultureInfo.InvariantCulture)
-    {
-        NewLine = "\n",
-        ShouldQuote = cell => ConfigurationFunctions.ShouldQuote(cell) || cell.Field.AsSpan().Contains('\r'),
-    };
-
     /// <summary>Writes a header and the rows, and leaves the writer open. In a report each line ends with the scenario
     /// file's name and the build.</summary>
     public static void Write<TRow>(TextWriter text, IReadOnlyList<Column<TRow>> columns, IEnumerable<TRow> rows) =>
@@ -100,7 +91,7 @@ public static class CsvFormat
     /// <summary>Writes only the given columns, without the provenance columns.</summary>
     public static void WriteBare<TRow>(TextWriter text, IReadOnlyList<Column<TRow>> columns, IEnumerable<TRow> rows)
     {
-        using CsvWriter csv = WriterOn(text);
+        using CsvWriter csv = Quote.OpenCsv(text);
         foreach (Column<TRow> column in columns) csv.WriteField(Quote.NoFormula(column.Name));
         csv.NextRecord();
         foreach (TRow row in rows)
@@ -109,9 +100,6 @@ public static class CsvFormat
             csv.NextRecord();
         }
     }
-
-    /// <summary>A writer that quotes fields as RFC 4180 asks, and leaves the text open.</summary>
-    internal static CsvWriter WriterOn(TextWriter text) => new(text, Dialect, leaveOpen: true);
 
     /// <summary>Formats a run's value. Censored values are non-numeric, so that scripts cannot average them as exact
     /// ones.</summary>

@@ -32,7 +32,7 @@ public static class ImpactCsv
     public static readonly IReadOnlyList<Column<ImpactRow>> Columns =
         [.. OfLines.Select(one => new Column<ImpactRow>(one.Name, one.Meaning, row => one.Text(LineOf(row))))];
 
-    public static bool HasRows(DivergenceResult result) => result.Arms.Any(arm => arm.Impact?.Measures.Count > 0);
+    public static bool HasRows(DivergenceResult result) => result.HasImpact;
 
     /// <summary>Writes only the impact of a release that may change speed.</summary>
     public static void Write(TextWriter text, DivergenceResult result) => Write(text, LinesOf(result));

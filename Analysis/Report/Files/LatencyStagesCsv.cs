@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The latency budget as a tidy table: a row for each run and stage.</summary>
 internal static class LatencyStagesCsv
 {
-    public const string Name = "latency-stages", File = Name + ".csv";
+    public const string Name = StageBudget.TableName, File = Name + ".csv";
 
     public static readonly IReadOnlyList<Column<Row>> Columns =
     [

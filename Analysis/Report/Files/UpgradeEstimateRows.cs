@@ -22,7 +22,7 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
         .. result.ScheduleEstimates?.SelectMany(FromSchedule) ?? [],
         .. LatencySubject.IsOf(result) ? ChangeLatency.All(result).SelectMany(Phases) : [],
         .. result.Conditions.SelectMany(condition => result.Sets.SelectMany(set => Calculated(set, condition))),
-        .. PeriodChanges.Rows(result),
+        .. OfPeriodChanges(result),
         .. AsWritten(HaltRiskText.Only(result)),
     ];
 
@@ -148,4 +148,12 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
 
         static IntervalEstimate WithoutRuns(double share) => new(share, Statistic.Share, Runs: 0);
     }
+
+    /// <summary>The same for <see cref="EstimatesCsv"/>.</summary>
+    public static IEnumerable<EstimateRow> OfPeriodChanges(ScenarioResult result) =>
+        from sample in PeriodChanges.SamplesOf(result)
+        from latency in LatencySubject.OfImpact(result)
+        from period in PeriodChanges.Later
+        select EstimateRow.Of(sample.Set, sample.Condition, PeriodMetrics.In(latency, period))
+            .Part("vs-before", sample.Change(latency, period));
 }

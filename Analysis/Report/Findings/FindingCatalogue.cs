@@ -90,12 +90,12 @@ public static class FindingCatalogue
             Rank = OutcomeRank.Degraded, Clause = HarmFindings.RanOffSchedule, Ending = HarmFindings.WorstDrift,
             KindOf = one => one.Evidence.Cause + one.Evidence.Metric,
         },
-        new(OverrideText.Code, null, Critical, OverrideText.Findings, OverrideText.Say,
+        new(OverrideText.Code, null, Critical, StudyFindings.Overrides, StudyFindings.SayOverrides,
             "A set has its own value for a key (the `cause`) of a condition or assumption, which therefore "
             + "[supports no verdict](../compare-parameters.md#precedence) on that set."),
-        new(IdleKeyFindings.Code, null, Warning,
-            result => [.. IdleKeyFindings.Of(result), .. UnchangedText.Findings(result)],
-            UnchangedText.Say,
+        new(IdleKeyText.Code, null, Warning,
+            result => [.. NoEffectFindings.OfKeys(result), .. NoEffectFindings.OfRuns(result)],
+            NoEffectFindings.Say,
             "Keys that you wrote (the `cause`) [take effect in no run](../write-a-scenario.md#keys-without-effect). "
             + "Or a set, condition or challenge [has the runs of its baseline](causes.md#unchanged-runs) in "
             + "every seed. Then `cause` is `cannot-apply`, or `did-not-arise` with the 95% upper bound on the share "
@@ -117,7 +117,7 @@ public static class FindingCatalogue
                 + (text.Result.Divergence?.Compression is null ? "." : " and 'real-time: around-height'."),
             "In a study, verification nodes stop at the height of an HCU. Those of flow-go cannot, and [their "
             + "restarts](../divergence-study.md#defaults-to-check) can halt sealing, unless a drain coordinates them."),
-        new("large-operator", null, Warning, OperatorFindings.Of, OperatorFindings.Say,
+        new("large-operator", null, Warning, StudyFindings.LargeOperators, StudyFindings.SayLargeOperators,
             "Operators are [late](../divergence-study.md#late-operators), and one (the `cause`) has so much "
             + "consensus weight that the others have no quorum. `value` is the chance that a seed draws such an "
             + "operator, and `runs` counts the runs that did."),
@@ -311,6 +311,14 @@ public static class FindingCatalogue
     /// <param name="isShort">Whether a sentence names only its first few sets.</param>
     internal static Diagnostic[] Of(ScenarioResult result, bool isShort) => Detect(All, result, isShort);
 
+    /// <summary>The same as result.json has them.</summary>
+    internal static IReadOnlyList<ResultFinding> List(ScenarioResult result)
+    {
+        ArmLabels labels = new(result);
+        ScenarioResult labelled = labels.Labelled();
+        return [.. Of(labelled, isShort: false).SelectMany(one => one.Findings(labelled, labels.SetOf))];
+    }
+
     internal static Diagnostic[] Detect(IEnumerable<FindingRule> rules, ScenarioResult result, bool isShort) =>
     [
         .. from rule in rules
@@ -320,4 +328,19 @@ public static class FindingCatalogue
            orderby diagnostic.Severity, diagnostic.Severity is Warning && !diagnostic.Fails
            select diagnostic,
     ];
+
+    /// <summary>
+    /// An empty result. Callers fill in one part, so that the finding detectors can run on that part alone.
+    /// </summary>
+    internal static ScenarioResult Frame(IReadOnlyList<string> sets) => new()
+    {
+        Scenario = "",
+        Question = "",
+        Kind = StudyKind.Single,
+        Nodes = 0,
+        Seeds = 0,
+        Runs = 0,
+        PlannedRuns = 0,
+        Sets = sets,
+    };
 }

@@ -17,6 +17,25 @@ internal enum OutcomeRank : byte
     Losses,
 }
 
+/// <summary>Why a scenario needs attention, most severe first.</summary>
+/// <remarks>overview.js has a sentence for each numeric value.</remarks>
+internal enum Concern
+{
+    /// <summary>The scenario's status is not ok.</summary>
+    Failure,
+
+    /// <summary>A halt or any other symptom, whether or not it fails a check.</summary>
+    Halt,
+
+    Divergence,
+
+    /// <summary>Nodes processed blocks with the wrong software version, but by chance none diverged.</summary>
+    Exposure,
+
+    /// <summary>Any other warning.</summary>
+    Other,
+}
+
 /// <summary>A kind of finding.</summary>
 public sealed record FindingRule
 {

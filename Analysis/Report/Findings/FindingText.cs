@@ -10,8 +10,6 @@ namespace FlowSim.Analysis.Report;
 /// <param name="isShort">Whether only the first few are named.</param>
 internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrence> all, bool isShort)
 {
-    public const int MostNamed = 3;
-
     public IReadOnlyList<Occurrence> All => all;
 
     public ScenarioResult Result => result;
@@ -28,7 +26,7 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
     public Prose Places()
     {
         bool isShared = all.Select(one => one.Detail).Distinct().Count() == 1;
-        Occurrence[] named = [.. all.Take(isShort ? MostNamed : all.Count)];
+        Occurrence[] named = [.. all.Take(isShort ? Strings.MostNamedSets : all.Count)];
         List<Prose> places = [.. named.Select(one => Runs(result, one) + (isShared ? "" : Parenthesized(one.Detail)))];
         if (named.Length < all.Count) places.Add($"in {Count(all.Count - named.Length, "more case")}");
         return Joined(places, "and") + When() + (isShared ? Parenthesized(all[0].Detail) : "");

@@ -8,6 +8,9 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Detects the harms of a network that keeps finalizing and sealing blocks.</summary>
 internal static class HarmFindings
 {
+    /// <summary>A size differs from one that is smaller by more than this factor.</summary>
+    public const double SizeFactor = 1.25;
+
     /// <summary>The length of mainnet's epochs.</summary>
     private const double WeekSeconds = 7 * 24 * 3600;
 
@@ -46,7 +49,7 @@ internal static class HarmFindings
     public static string WorstDrift(Occurrence[] some)
     {
         double worst = some[0].Runs.Select(run => Math.Abs(run.Health?.Drift ?? 0)).DefaultIfEmpty().Max();
-        return some[0] is { Size: null, Evidence.Value: { } mean } && worst > Outcomes.SizeFactor * Math.Abs(mean)
+        return some[0] is { Size: null, Evidence.Value: { } mean } && worst > SizeFactor * Math.Abs(mean)
             ? $", and by {MetricFormatter.Percent(worst)} in the worst run"
             : "";
     }

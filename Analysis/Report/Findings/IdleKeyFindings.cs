@@ -3,30 +3,21 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Reports the keys that planning found to take effect in no run.</summary>
-internal static class IdleKeyFindings
+/// <summary>Sentences on the keys that planning found to take effect in no run.</summary>
+internal static class IdleKeyText
 {
     public const string Code = "no-effect";
-
-    /// <summary>One occurrence per cause. Its <c>cause</c> lists the keys' paths.</summary>
-    public static IEnumerable<Occurrence> Of(ScenarioResult result) => ByCause(result.IdleKeys).Select(same =>
-        new Occurrence(new FindingScope(), new FindingEvidence { Cause = string.Join(", ", Paths(same)) })
-        {
-            Detail = Sentence(same),
-        });
 
     /// <summary>One sentence per cause, for commands that have no result.</summary>
     public static IEnumerable<string> Sentences(IEnumerable<IdleKey> keys) => ByCause(keys).Select(Sentence);
 
-    private static IEnumerable<IdleKey[]> ByCause(IEnumerable<IdleKey> keys) =>
+    public static IEnumerable<IdleKey[]> ByCause(IEnumerable<IdleKey> keys) =>
         keys.GroupBy(key => (key.Reason, key.Remedy, key.IsOfSchedule), (_, same) => same.ToArray());
-
-    private static string[] Paths(IdleKey[] keys) => [.. keys.Select(key => key.Path).Distinct()];
 
     private static string Named(IdleKey key) => $"'{key.Path}'" + (key.Value is null ? "" : $" ({key.Value})")
         + (key.Where is null ? "" : $" in {key.Where}");
 
-    private static string Sentence(IdleKey[] same)
+    public static string Sentence(IdleKey[] same)
     {
         string keys = Joined(same.Select(Named), "and");
         string effect = same[0].IsOfSchedule ? "no effect beyond the schedule that all runs share" : "no effect";

@@ -4,21 +4,9 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The finding on operators who alone can cost the quorum. The plan prints the same sentences.</summary>
-internal static class OperatorFindings
+/// <summary>Sentences on operators who alone can cost the quorum, for the plan and for its finding.</summary>
+internal static class OperatorText
 {
-    public static IEnumerable<Occurrence> Of(ScenarioResult result) =>
-        from one in result.LargeOperators
-        let set = result.Arms.FirstOrDefault(arm => arm.Set == one.Set)?.Label ?? one.Set
-        select new Occurrence(new FindingScope(set, one.Condition),
-            new FindingEvidence(one.Runs, one.OfRuns) { Value = one.Chance, Cause = one.All[0].Name })
-        {
-            IsIn = run => run.Key == one.Example,
-            Large = one,
-        };
-
-    public static Prose Say(FindingText text) => Sentences([.. text.All.Select(one => one.Large!)]);
-
     /// <summary>Names the operators, and says how often they are late in some sets.</summary>
     public static string Sentences(IReadOnlyList<LargeOperators> sets)
     {

@@ -69,7 +69,7 @@ internal static class ProblemFindings
     {
         if (problem.Challenged is { } answer) return SensitivityText.Change(result.Scenario, answer);
         if (problem.Set is not { } set || result.Robustness?.LossesOf(set).Any() is not true) return problem.Detail;
-        return RobustnessStatement.Losses(result.Robustness, set);
+        return RobustnessText.CountLosses(result.Robustness, set);
     }
 
     public static IEnumerable<Occurrence> Overloads(ScenarioResult result) =>

@@ -42,7 +42,7 @@ internal static class ProblemRows
             parts = parts.Concat(Causes(result, whole));
         string label = finding.IsLate ? LateFindings.Label(whole.Label) : whole.Label;
         if (finding.Rule.Size is not null) label += finding.Rule.Reason!([.. finding.Occurrences]);
-        if (ProblemLabels.IsOfOneRun(result) && !ResultsTable.IsStory(result))
+        if (ProblemLabels.IsOfOneRun(result) && !AnswerForm.IsStory(result))
             label += ProblemLabels.Onset(finding.Rule, [.. finding.Occurrences]).Text;
         return parts.Select(part => part with { IsPart = true })
             .Prepend(whole with { Label = finding.Code is "" ? label : $"{label} [{finding.Code}]" });

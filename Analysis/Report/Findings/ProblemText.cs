@@ -10,6 +10,6 @@ public static class ProblemText
     /// </summary>
     /// <param name="namesSet">Whether there are several sets to tell apart.</param>
     public static string Line(ResultProblem problem, bool namesSet) => FindingCatalogue.Of(
-        ResultText.Frame(namesSet ? [problem.Set ?? "", ""] : []) with { Problems = [problem] }, isShort: false)[0]
-        .Line;
+        FindingCatalogue.Frame(namesSet ? [problem.Set ?? "", ""] : []) with { Problems = [problem] },
+        isShort: false)[0].Line;
 }

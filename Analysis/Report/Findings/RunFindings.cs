@@ -12,6 +12,6 @@ public static class RunFindings
     /// <summary>The finding code for seals without the required approvals.</summary>
     public const string UnapprovedSeals = "unapproved-seals";
 
-    public static IReadOnlyList<ResultFinding> Of(Measurement run) => ResultText.FindingsOf(
-        ResultText.Frame([run.Key.Set]) with { Samples = [.. ScopedRuns.Of([run], condition: null)] });
+    public static IReadOnlyList<ResultFinding> Of(Measurement run) => FindingCatalogue.List(
+        FindingCatalogue.Frame([run.Key.Set]) with { Samples = [.. ScopedRuns.Of([run], condition: null)] });
 }

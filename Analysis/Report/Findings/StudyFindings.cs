@@ -115,7 +115,7 @@ internal static class StudyFindings
         { Tune: { } tune } => tune.Chosen.Select(one => one.Set).DefaultIfEmpty(tune.Today),
         { Sets.Count: 1 } => result.Sets,
         { Committees: { } sizes } => sizes.Where(one => one.MeetsLimits is true).Select(one => one.Set),
-        { Decision: { } decision } when DecisionText.Recommended(result, decision) is [_, ..] best =>
+        { Decision: { } decision } when ReadoutLeads.Recommended(result, decision) is [_, ..] best =>
             best.Union(decision.Ranking.Where(set => set.IsEligible && result.HasDefaultMetric).Select(set => set.Set)),
         _ => result.Sets.Where(set => LimitText.Of(result, set).All(limit => limit.State is not LimitState.Broken)),
     };
@@ -139,4 +139,23 @@ internal static class StudyFindings
             + $"{MetricFormatter.Under(limit.Condition, result)} ({worst}), "
             + $"although its {(MetricCatalogue.Named(limit.Metric).CountsCases ? "mean" : "median")} meets it.";
     }
+
+    public static IEnumerable<Occurrence> LargeOperators(ScenarioResult result) =>
+        from one in result.LargeOperators
+        let set = result.Arms.FirstOrDefault(arm => arm.Set == one.Set)?.Label ?? one.Set
+        select new Occurrence(new FindingScope(set, one.Condition),
+            new FindingEvidence(one.Runs, one.OfRuns) { Value = one.Chance, Cause = one.All[0].Name })
+        {
+            IsIn = run => run.Key == one.Example,
+            Large = one,
+        };
+
+    public static Prose SayLargeOperators(FindingText text) =>
+        OperatorText.Sentences([.. text.All.Select(one => one.Large!)]);
+
+    public static IEnumerable<Occurrence> Overrides(ScenarioResult result) => result.OverriddenConditions.Select(one =>
+        new Occurrence(new FindingScope(one.Set, one.Variant), new FindingEvidence { Cause = one.Keys }));
+
+    public static Prose SayOverrides(FindingText text) => OverrideText.Say(
+        text.All.Select(one => new CancelledOverride(one.Scope.Condition!, one.Scope.Set!, one.Evidence.Cause!)));
 }

@@ -10,8 +10,6 @@ internal static class UplinkFindings
     public const string Consequence =
         "Relayed messages do not queue in the model, so a real network with such an uplink would be slower, or halt.";
 
-    private static readonly Notation Megabits = Notation.TwoDigits(" Mbit/s", scale: 1e-6);
-
     public static IEnumerable<Occurrence> Of(ScenarioResult result) =>
         from sample in result.Samples
         let rates = sample.Runs.Select(run => run.ExceededUplink?.BitsPerSecond).OfType<long>().ToArray()
@@ -19,18 +17,12 @@ internal static class UplinkFindings
         select new Occurrence(sample.Scope, new(rates.Length, sample.Runs.Count) { Value = rates.Max() })
         {
             IsIn = run => run.ExceededUplink is not null,
-            Detail = Need(rates.Max()),
+            Detail = NetworkText.UplinkNeed(rates.Max()),
         };
 
     public static Prose Say(FindingText text) => text.InRuns(Label) + $" {Consequence}";
 
     /// <summary>The label with the highest rate of some occurrences.</summary>
     public static Prose Sized(Occurrence[] some) => Prose.Say(
-        $"{Label} ({Need((long)some.Max(one => one.Evidence.Value ?? 0))})");
-
-    /// <summary>A lower bound, as a faster uplink lets the network send more.</summary>
-    public static Prose Need(long bitsPerSecond) => "nodes need at least " + Megabits.Text(RoundedUp(bitsPerSecond));
-
-    /// <summary>Rounds up to two digits, so that a need never reads as if the uplink met it.</summary>
-    private static long RoundedUp(long rate) => rate < 100 ? rate : 10 * RoundedUp((rate + 9) / 10);
+        $"{Label} ({NetworkText.UplinkNeed((long)some.Max(one => one.Evidence.Value ?? 0))})");
 }

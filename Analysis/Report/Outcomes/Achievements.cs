@@ -90,7 +90,7 @@ internal sealed class Achievements(ScenarioResult result)
     {
         Prose[] values = [.. TypicalTime.Grouped(times).Select(same =>
             TypicalTime.InWords(same) + where.In(same.Select(one => one.Sample)))];
-        if (values.Length > FindingText.MostNamed) return $"between {values[^1]} and {values[0]}";
+        if (values.Length > Strings.MostNamedSets) return $"between {values[^1]} and {values[0]}";
         return Join(", and ", values.Select(value => word is "" ? value : Say($"{word} {value}")));
     }
 

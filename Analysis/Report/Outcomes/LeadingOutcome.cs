@@ -24,7 +24,7 @@ internal sealed record LeadingOutcome(
     public static (string Called, TypicalTime[] Times)? Times(ScenarioResult result)
     {
         if (new Achievements(result).Activations is [_, ..] activations) return ("time of the activation", activations);
-        return OutcomeAnswer.ToldWaits(result).FirstOrDefault(one => one.Contrasted is not null) is { } waits
+        return ToldWaits(result).FirstOrDefault(one => one.Contrasted is not null) is { } waits
             ? (waits.Latency.Called, [.. waits.Told.Select(wait => wait.Worst)])
             : null;
     }
@@ -77,7 +77,19 @@ internal sealed record LeadingOutcome(
 
     /// <summary>The worst run's losses are often few, and vary much by chance.</summary>
     private static bool SizesDiffer(FindingRule rule, LevelOutcome[] some) => some.Max(level => level.Size?.Value)
-        > (rule.Rank is OutcomeRank.Losses ? 2 : Outcomes.SizeFactor) * some.Min(level => level.Size?.Value);
+        > (rule.Rank is OutcomeRank.Losses ? 2 : HarmFindings.SizeFactor) * some.Min(level => level.Size?.Value);
+
+    /// <summary>The tail shows a disturbance best, unless it falls on lost transactions. Without one, the median counts
+    /// too.</summary>
+    public static WaitQuantile[] ToldWaits(ScenarioResult result)
+    {
+        if (WaitQuantile.Find(result) is not [var median, var tail]) return [];
+        if (tail.Told.Any(wait => wait.Worst.Median.Never is not null))
+            return median.Told.Any(wait => wait.Worst.Median.Never is not null) ? [] : [median];
+        bool needsMedian = median.Told.All(wait => wait.Before is null)
+            || median.Told.Any(wait => wait.After is not null);
+        return needsMedian ? [median, tail] : [tail];
+    }
 }
 
 /// <summary>An outcome in the runs of one level.</summary>

@@ -60,19 +60,6 @@ internal sealed class OutcomeAnswer
 
     private Topic OfPlan => result.Divergence is null ? Topic.Study : Topic.Divergence;
 
-    /// <summary>Whether this is the Answer of a result. Other studies ask their question by their keys.</summary>
-    public static bool Applies(ScenarioResult result)
-    {
-        if (result is not { Kind: <= StudyKind.Divergence, Estimates.Count: > 0, Scoreboard.Count: 0 }) return false;
-        if (result is not { HaltRisk: null, RuleRollouts: null } || !LatencySubject.DescribesSets(result)) return false;
-        if (result.Subject is AnswerSubject.Liveness || ResultsTable.IsStory(result)) return true;
-
-        // A sweep of words or of several factors has no single curve of outcomes.
-        bool isSweep = CurveLine.NumericFactor(result) is null && (result is not { Curve: null, Committees: null }
-            || (result.Arms is not [] && SweepTrend.HasLines(result)));
-        return !result.NamesMetric && result.Subject is not AnswerSubject.Impact && !isSweep && !LoadText.Leads(result);
-    }
-
     /// <summary>Puts the outcomes before a study's evidence, and before any ranking.</summary>
     public Claims AddedTo(Claims study)
     {
@@ -121,7 +108,7 @@ internal sealed class OutcomeAnswer
         return plan.Activations is [] ? WaitSentences() : plan.Sentences(sentences).Take(1);
     }
 
-    private IEnumerable<Prose> WaitSentences() => ToldWaits(result)
+    private IEnumerable<Prose> WaitSentences() => LeadingOutcome.ToldWaits(result)
         .Where(one => one.Latency.Name != LargestDifference?.Metric || result.IsDisturbed || OpensWithTimes)
         .OrderBy(one => OpensWithTimes && one.Contrasted is null).SelectMany(one => one.Sentences(sentences));
 
@@ -200,18 +187,6 @@ internal sealed class OutcomeAnswer
         if (OpensWithTimes && plan.Activations is []) yield break;
         IEnumerable<Prose> finality = WaitQuantile.OfFinality(outcomes).SelectMany(one => one.Sentences(sentences));
         foreach (Prose sentence in WaitSentences().Concat(finality)) yield return (Topic.Study, sentence);
-    }
-
-    /// <summary>The tail shows a disturbance best, unless it falls on lost transactions. Without one, the median counts
-    /// too.</summary>
-    public static WaitQuantile[] ToldWaits(ScenarioResult result)
-    {
-        if (WaitQuantile.Find(result) is not [var median, var tail]) return [];
-        if (tail.Told.Any(wait => wait.Worst.Median.Never is not null))
-            return median.Told.Any(wait => wait.Worst.Median.Never is not null) ? [] : [median];
-        bool needsMedian = median.Told.All(wait => wait.Before is null)
-            || median.Told.Any(wait => wait.After is not null);
-        return needsMedian ? [median, tail] : [tail];
     }
 
     private IEnumerable<(Topic, Prose?)> Achieved() => plan.Sentences(sentences)

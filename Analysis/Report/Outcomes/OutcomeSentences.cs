@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 /// <param name="denies">Whether the places follow a negation.</param>
 internal sealed class OutcomeSentences(ScenarioResult result, ReadoutNames names, bool denies = false)
 {
-    private const int Most = FindingText.MostNamed;
+    private const int Most = Strings.MostNamedSets;
 
     /// <summary>A sentence for each kind and cause of an outcome, the gravest first.</summary>
     public IEnumerable<Prose> Tell(Diagnostic outcome)

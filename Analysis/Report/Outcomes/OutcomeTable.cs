@@ -105,7 +105,7 @@ internal sealed class OutcomeTable(Outcomes outcomes, bool hasWaits)
     private string Heading(FindingScope scope)
     {
         if (result.RareCause is not null) return FindingText.Where(result, scope).Trim();
-        if (IsUntested(scope)) return $"{scope.Condition} ({OverrideText.NotTested})";
+        if (IsUntested(scope)) return $"{scope.Condition} ({ContrastText.NotTested})";
         if (Scopes.Length == 1 && result.Samples.Count <= 1 && scope.Condition is null) return "";
         string name = BugTable.Heading(result, scope.Condition ?? result.Conditions[0]);
         return result.Sensitivity?.Combined.FirstOrDefault(one => string.Join(',', one.Variants) == name)?.Name
@@ -140,7 +140,7 @@ internal sealed class OutcomeTable(Outcomes outcomes, bool hasWaits)
         ILookup<bool, string> isClean = left.GroupBy(scope => scope.Set!)
             .ToLookup(set => !affected.Contains(set.Key), set => NameOf(set.Key));
         List<string> names = [.. isClean[true]];
-        if (names.Count > FindingText.MostNamed) names = [$"The other {Count(names.Count, "set")}"];
+        if (names.Count > Strings.MostNamedSets) names = [$"The other {Count(names.Count, "set")}"];
         if (isClean[false].Any()) names.Add($"{(names is [] ? "The" : "the")} cases that are not listed");
         string among = result.Runs < result.PlannedRuns ? " in the runs that have a result" : "";
         return $"{Joined(names, "and")} showed none of these{among}.";

@@ -8,9 +8,6 @@ namespace FlowSim.Analysis.Report;
 /// </summary>
 internal sealed class Outcomes
 {
-    /// <summary>A size differs from one that is smaller by more than this factor.</summary>
-    public const double SizeFactor = 1.25;
-
     /// <param name="result">The result, with the labels of its arms.</param>
     public Outcomes(ScenarioResult result, IEnumerable<Diagnostic> findings)
     {
@@ -46,7 +43,8 @@ internal sealed class Outcomes
     /// <summary>Groups occurrences whose sizes are about equal, the largest first. Those without one stay together.
     /// </summary>
     public static List<List<Occurrence>> BySize(IEnumerable<Occurrence> all) => Grouped(
-        all.OrderByDescending(one => one.Size?.Value), (top, one) => top.Size?.Value > SizeFactor * one.Size?.Value);
+        all.OrderByDescending(one => one.Size?.Value),
+        (top, one) => top.Size?.Value > HarmFindings.SizeFactor * one.Size?.Value);
 
     /// <summary>Splits a sorted list wherever an item differs from the first of its group.</summary>
     public static List<List<T>> Grouped<T>(IEnumerable<T> sorted, Func<T, T, bool> differ)

@@ -55,7 +55,7 @@ internal sealed record WaitQuantile(MetricDefinition Latency, IReadOnlyList<Wait
         Prose Clauses(Func<Wait, TypicalTime?> timeOf, bool hasBefore = true)
         {
             List<List<TypicalTime>> groups = TypicalTime.Grouped(Told.Select(timeOf).OfType<TypicalTime>());
-            if (groups.Count > FindingText.MostNamed) return $"ranged from {Placed(groups[^1])} to {Placed(groups[0])}";
+            if (groups.Count > Strings.MostNamedSets) return $"ranged from {Placed(groups[^1])} to {Placed(groups[0])}";
             Verb[] verbs =
                 [.. groups.Select(same => hasBefore ? Change(same) : new Verb("was ", "", TypicalTime.InWords(same)))];
             return Join(", and ", verbs.Select((verb, i) =>

@@ -14,7 +14,7 @@ internal sealed class ArmOverview(ScenarioResult result)
     {
         { Subject: AnswerSubject.Liveness } => WindowMetrics.FinalizationStall.Name,
         { RankingMetrics: [] } => Prices[0],
-        _ => ArmText.MainMetric(result),
+        _ => ShownMetrics.MainMetric(result),
     };
 
     /// <summary>The metrics that get a chart each, the main one first.</summary>
@@ -22,7 +22,7 @@ internal sealed class ArmOverview(ScenarioResult result)
         ? SweepTable.Metrics(result).Prepend(metric).Except([WindowMetrics.Diverged.Name])
         : SweepTable.Metrics(result);
 
-    private StudyArm[] Arms => [.. result.Sets.Select(set => ArmText.ArmOf(result, set))];
+    private StudyArm[] Arms => [.. result.Sets.Select(set => ArmLabels.ArmOf(result, set))];
 
     /// <summary>Whether the main metric is the share of diverged nodes.</summary>
     private bool IsOfDivergence => metric == WindowMetrics.Diverged.Name;
@@ -50,7 +50,7 @@ internal sealed class ArmOverview(ScenarioResult result)
     /// <summary>The overview of the arms at one sweep point. Its charts have the same axes at every point.</summary>
     public Overview At(IReadOnlyList<string> sets)
     {
-        StudyArm[] own = [.. sets.Select(set => ArmText.ArmOf(result, set))];
+        StudyArm[] own = [.. sets.Select(set => ArmLabels.ArmOf(result, set))];
         return Overview.From([.. Charted.Select(Chart)])
             .WithCards(result, own.Select(arm => Number(arm with { Label = arm.Series }, metric, null)));
 
@@ -120,13 +120,13 @@ internal sealed class ArmOverview(ScenarioResult result)
         string called = result.Labelled(shown).Called;
         string levels = string.Join(", ", arm.Factors.Select(level => level.Text));
         string? versus = change is null || result.Find(shown, change.Reference)?.Estimate is not { } other ? null
-            : $"vs {ArmText.ArmOf(result, change.Reference).Series} ({Figure.Of(shown, other).Cell}): "
+            : $"vs {ArmLabels.ArmOf(result, change.Reference).Series} ({MetricFormatter.FigureOf(shown, other).Cell}): "
                 + ContrastText.Word(change);
         return new KeyNumber(which is null ? Marked(arm.Label, arm) : $"{which}, at {levels}",
             which is null
                 ? called + CompressionText.ClockOf(result, shown) + PeriodText.OfSet(result, shown, arm.Set, null)
                 : null,
-            result.Find(shown, arm.Set)?.Estimate is { } mean ? Figure.Of(shown, mean).Cell.Text : "-",
+            result.Find(shown, arm.Set)?.Estimate is { } mean ? MetricFormatter.FigureOf(shown, mean).Cell.Text : "-",
             string.Join(" · ",
                 ((string?[])[which is null ? null : $"{Marked(arm.Series, arm)}: {called}", zero, versus])
                 .OfType<string>()), startsWithName: true)

@@ -19,7 +19,7 @@ internal sealed class BugOverview(ScenarioResult result)
     private HeatCell Cell(string set, string condition)
     {
         (int harmed, int runs) = Harmed(set, condition);
-        if (runs == 0) return new(null, "-", OverrideText.NotTested, $"{Name(set)} was not tested under {condition}.");
+        if (runs == 0) return new(null, "-", ContrastText.NotTested, $"{Name(set)} was not tested under {condition}.");
         Comparison.DivergenceArm arm = PrintedRates.ArmOf(result, set, condition)!;
         string harms = string.Join(", ", ((string?[])
         [

@@ -54,7 +54,7 @@ internal static class ChangeChart
         List<string> notes = ["A point covers the finished waits that began in a few seconds."];
         if (panes.Any(pane => pane.Callouts is not [])) notes.Add("At a marker, runs drop out of the mean.");
         foreach (ScopedRuns set in sets.Where(set => !panes[0].Lines.Any(line => line.Name == NameOf(set))))
-            notes.Add($"{NameOf(set)}: {(tested.Contains(set) ? "no wait finished" : OverrideText.NotTested)}.");
+            notes.Add($"{NameOf(set)}: {(tested.Contains(set) ? "no wait finished" : ContrastText.NotTested)}.");
         return panes[0] with { Below = panes[1..], Notes = notes };
 
         string NameOf(ScopedRuns set) => Series.LabelOf(result, set.Scope.Set!);

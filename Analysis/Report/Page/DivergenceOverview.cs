@@ -45,7 +45,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         metric == WindowMetrics.Diverged || metric == ExposureMetrics.Diverged;
 
     /// <summary>Whether Results gives diverged nodes as their number per upgrade, and not as a share.</summary>
-    private bool IsInNodes => ExposureTable.Applies(whole);
+    private bool IsInNodes => ShownMetrics.CountsExposure(whole);
 
     private string Level => HasRates ? " (95% CI)" : "";
 
@@ -85,7 +85,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     }
 
     private Intervals ByCause() => OfRates(Causes, $"Nodes that diverged{Level}, by cause",
-        result.Arms.Select((arm, i) => OfNodes(result.Arms.Count > 1 ? Qualified(arm) : "",
+        result.Arms.Select((arm, i) => OfNodes(result.Arms.Count > 1 ? ArmLabels.Qualified(arm) : "",
             Rows(arm, i).Select(row => IsTested(arm) ? row : Untested(row.Label)),
             (IsInNodes ? $"diverged nodes per {result.CountedPer}" : "diverged nodes (%)")
                 + PeriodText.Over(result, result.Arms))));
@@ -120,14 +120,14 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
 
     private bool IsTested(DivergenceArm arm) => !whole.IsCancelled(arm.Set, ConditionOf(arm));
 
-    private static ChartRow Untested(string label) => new(label, "", []) { Badge = OverrideText.NotTested };
+    private static ChartRow Untested(string label) => new(label, "", []) { Badge = ContrastText.NotTested };
 
     private IEnumerable<ChartRow> RowsOf(
         IEnumerable<(int Index, DivergenceArm Item)> arms, Func<DivergenceArm, int, ChartRow> row)
     {
         foreach ((int index, DivergenceArm arm) in arms)
         {
-            string label = whole.Conditions.Count > 1 ? Series.LabelOf(whole, arm.Set) : Qualified(arm);
+            string label = whole.Conditions.Count > 1 ? Series.LabelOf(whole, arm.Set) : ArmLabels.Qualified(arm);
             yield return IsTested(arm) ? row(arm, index).With(ProblemsOf(arm)) with { Label = label } : Untested(label);
         }
     }
@@ -175,7 +175,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
             string change = $"paired {one.Change.ToValueText(decimals, isDifference: true)} {one.Change.Unit}";
             string values = $"{one.Before.ToValueText(decimals)} to {one.After.ToValueText(decimals)}";
             bool isExact = one.Change.Bound is Bound.None;
-            return new ChartRow(Qualified(arm), change,
+            return new ChartRow(ArmLabels.Qualified(arm), change,
             [
                 new Mark(0, one.Change.Value, $"{arm.Name}: {ImpactText.Label(one)} from {values} ({change}).")
                 {

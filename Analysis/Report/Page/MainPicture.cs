@@ -15,9 +15,9 @@ internal static class MainPicture
     /// <param name="overview">The study's leading charts.</param>
     public static Panel? Choose(ScenarioResult result, Overview overview, RecordedRuns runs)
     {
-        if (ResultsTable.IsStory(result) && RunPicture.Draw(runs.Worst()) is { } run) return run;
+        if (AnswerForm.IsStory(result) && RunPicture.Draw(runs.Worst()) is { } run) return run;
         if (overview.OfSweep is { } curve) return curve;
-        if (OutcomeAnswer.Applies(result) && OfFirstOutcome(result, runs) is { } outcome) return outcome;
+        if (AnswerForm.IsOfOutcomes(result) && OfFirstOutcome(result, runs) is { } outcome) return outcome;
         if (result.Limitations is { } orderings) return DivergencePicture.Draw(result.Scenario, orderings);
         if (ReadoutLeads.IsAboutDivergence(result) && DivergencePicture.Draw(result, runs) is { } seeds) return seeds;
         if (overview.Charts.OfType<TimeCharts>().FirstOrDefault(chart => chart.Name is SchedulePicture.Tab) is { } both)

@@ -111,7 +111,7 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
     public ChartRow RowOf(int series, string set, string condition)
     {
         string label = Series.LabelOf(result, set);
-        if (result.IsCancelled(set, condition)) return new ChartRow(label, "", []) { Badge = OverrideText.NotTested };
+        if (result.IsCancelled(set, condition)) return new ChartRow(label, "", []) { Badge = ContrastText.NotTested };
         string problems = SymptomLabel.Behind(result, metric, set, condition);
         ChartRow row = new ChartRow(label, "not measured", []).With(problems);
         if (EstimateOf(set, condition) is not { } estimate) return row;
@@ -163,7 +163,7 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
     private bool IsZeroByConstruction(IntervalEstimate estimate) =>
         estimate.High is 0 && (estimate.Statistic is Statistic.Share || ExposureMetrics.IsCount(metric));
 
-    private Figure FigureOf(IntervalEstimate estimate) => Names.IsOfWindow ? Figure.Of(metric, estimate)
+    private Figure FigureOf(IntervalEstimate estimate) => Names.IsOfWindow ? MetricFormatter.FigureOf(metric, estimate)
         : new MetricFormatter(metric, [estimate.Value], step).Of(estimate);
 
     private IntervalEstimate? EstimateOf(string set, string condition)

@@ -57,7 +57,7 @@ internal sealed record SetBadge(string Set, string Rank, Tone Tone, string Probl
         SetPlace? place = result.Decision?.PlaceOf(set).Place;
         if (place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed) rank = ResultTables.PlaceText(place.Value);
         if (place >= SetPlace.Halts) (rank, tone) = ("ruled out", Tone.Plain);
-        if (rank is "" or "unbeaten" or "not yet ruled out" or OverrideText.NotTested) return row;
+        if (rank is "" or "unbeaten" or "not yet ruled out" or ContrastText.NotTested) return row;
         if (result.Conditions.Count > 1 || result.Decides.Count > 1) rank += " overall";
         if (tone is Tone.Bad) return row with { Problems = ChartRow.Joined(rank, row.Problems) };
         return row with { Badge = ChartRow.Joined(rank, row.Badge), Tone = row.Problems is "" ? tone : Tone.Plain };
@@ -158,7 +158,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
                 .Select(one => $"{NameOf(one.Card.Set!)}: {one.Symptoms}").Distinct()],
         };
 
-        string NameOf(string set) => result.Arms.Count > 0 ? ArmText.ArmOf(result, set).Label : set;
+        string NameOf(string set) => result.Arms.Count > 0 ? ArmLabels.ArmOf(result, set).Label : set;
 
         // What a condition does to every set counts against none.
         bool Counts(ScopedSymptom one) => one.Scope.Condition is null || !result.AllSetsHave(one);
@@ -211,7 +211,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
     {
         TuneText text = new(result, tune);
         Settings? settings = text.Values().FirstOrDefault() is { } table ? new Settings(table, null) : null;
-        if (settings is not null && text.Recommended is { } taken)
+        if (settings is not null && ReadoutLeads.RecommendedByTune(result) is { } taken)
         {
             int column = taken == tune.Today ? 1 : 2;
             settings = settings with { Recommended = column, Badge = SetBadge.Of(result, taken) };

@@ -191,7 +191,7 @@ public sealed record Costs(string Scenario, IReadOnlyList<string> Conditions, IR
     /// <summary>The same without the values of the sets that a condition does not reach.</summary>
     internal Costs With(ScenarioResult result)
     {
-        CostPlace untested = new(OverrideText.NotTested, null, "", 0, MayBeChance: false);
+        CostPlace untested = new(ContrastText.NotTested, null, "", 0, MayBeChance: false);
         return this with { Metrics = [.. Metrics.Select(one => one with { Sets = [.. one.Sets.Select(Tested)] })] };
 
         CostsOfSet Tested(CostsOfSet own) => own with

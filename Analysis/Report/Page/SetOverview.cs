@@ -26,7 +26,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         ?? (result.Sets.Count <= 2 ? result.Sets[^1] : Improvement?.Set ?? result.Decision?.Leader ?? Ranked.First());
 
     private Contrast? Improvement =>
-        result.Decision is { } decision ? DecisionText.Improvement(result, decision) : null;
+        result.Decision is { } decision ? ReadoutLeads.Improvement(result, decision) : null;
 
     private string Baseline => result.Sets[0];
 
@@ -187,7 +187,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         bool isTested = !result.IsCancelled(set, condition);
         ChartRow row = new ChartRow(series.Name, "", []).With(SymptomLabel.InLegend(result, set, condition));
         row = SetBadge.Ranked(result, set, row);
-        string remark = isTested ? ChartRow.Joined(row.Badge, row.Problems) : OverrideText.NotTested;
+        string remark = isTested ? ChartRow.Joined(row.Badge, row.Problems) : ContrastText.NotTested;
         return CurveOf(remark is "" ? series : series with { Name = $"{series.Name} ({remark})" },
             isTested ? RunsOf(set, condition) : null);
     }

@@ -156,16 +156,16 @@ public static class SheetText
     /// </summary>
     internal static void WriteOpening(TextWriter text, Sheet sheet, int? columns)
     {
-        int width = columns is null ? int.MaxValue : StatementWriter.WidthFor(columns);
+        int width = columns is null ? int.MaxValue : TerminalLines.WidthFor(columns);
         foreach (string paragraph in sheet.LeadParagraphs)
         {
-            StatementWriter.WriteLine(text, paragraph, Tone.Plain, width, "");
+            TerminalLines.WriteLine(text, paragraph, Tone.Plain, width, "");
             text.Write("\n");
         }
 
         foreach ((string name, string line) in sheet.Summary)
-            StatementWriter.WriteLine(text, $"{name}: {line}", Tone.Plain, width, "  ");
-        if (sheet.Caution.Length > 0) StatementWriter.WriteLine(text, sheet.Caution, Tone.Plain, width, "");
+            TerminalLines.WriteLine(text, $"{name}: {line}", Tone.Plain, width, "  ");
+        if (sheet.Caution.Length > 0) TerminalLines.WriteLine(text, sheet.Caution, Tone.Plain, width, "");
         if (sheet.Summary.Count + sheet.Caution.Length > 0) text.Write("\n");
     }
 

@@ -31,7 +31,7 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
 
         ChartRow RowOf(int series, string set, string condition)
         {
-            if (result.IsCancelled(set, condition)) return new ChartRow(set, OverrideText.NotTested, []);
+            if (result.IsCancelled(set, condition)) return new ChartRow(set, ContrastText.NotTested, []);
             ScopedRuns? sample = result.SamplesOf(set)
                 .FirstOrDefault(one => (one.Scope.Condition ?? result.Conditions[0]) == condition);
             if (sample is null || markOf(sample) is not { } mark) return new ChartRow(set, "unknown", []);

@@ -28,7 +28,7 @@ internal static class SweepPicture
 
     private static Curves? OfOutcomes(ScenarioResult result, Curves? ofMetric)
     {
-        if (CurveLine.NumericFactor(result) is null || !OutcomeAnswer.Applies(result)) return null;
+        if (CurveLine.NumericFactor(result) is null || !AnswerForm.IsOfOutcomes(result)) return null;
         Outcomes outcomes = new(result, FindingCatalogue.Of(result, isShort: true));
         if (LeadingOutcome.Find(outcomes) is { } common) return OfOutcome(result, common, ofMetric);
         if (LeadingOutcome.Times(result) is var (called, times)) return OfTimes(result, called, times);

@@ -10,7 +10,7 @@ internal static class VariantOverview
     {
         if (SensitivityStatement.InOrder(sensitivity.Without(result.Unchanged)) is not [var answer, ..])
             return new Overview([], []);
-        MetricFormatter amounts = SensitivityStatement.AmountsOf(answer);
+        MetricFormatter amounts = SensitivityText.AmountsOf(answer);
         bool isDifference = answer.Reference is not null;
         string what = isDifference ? $"{answer.Set} minus {answer.Reference}" : answer.Set;
         VariantEffect[] variants = [.. answer.Variants.OrderByDescending(one => (one.Reverses, one.MayReverse))];
@@ -35,7 +35,7 @@ internal static class VariantOverview
             ])
         {
             Badge = one.Reverses ? "reverses the verdict" : one.MayReverse ? "may reverse it"
-                : isDifference ? SensitivityStatement.Verdict(one) : "",
+                : isDifference ? SensitivityText.Verdict(one) : "",
             Tone = one.Reverses ? Tone.Bad : Tone.Plain,
         };
     }

@@ -12,7 +12,7 @@ public static class CompressionText
     public const string Mark = "‡";
 
     /// <summary>The threshold for printing times in hours.</summary>
-    public static readonly SimDuration HoursFrom = SimDuration.FromSeconds(7_200);
+    public static readonly SimDuration HoursFrom = Notation.HoursFrom;
 
     /// <summary>Formats a time, such as <c>716 s</c> or <c>26.5 h</c>.</summary>
     public static string Time(SimTime at) => Range(at, at);

@@ -4,8 +4,8 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using MathNet.Numerics.Distributions;
-using static System.FormattableString;
 using static FlowSim.Analysis.Report.Prose;
+using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
@@ -165,4 +165,17 @@ internal static class ContrastText
         { Difference.Value: > 0 } => "higher",
         _ => "lower",
     };
+
+    /// <summary>The set that has none of the starts which a metric counts; null if both sets have some.</summary>
+    public static string? SetWithoutCases(Contrast change)
+    {
+        if (RateMetrics.Find(change.Metric) is null && change.Metric != ExposureMetrics.Starts.Name) return null;
+        return SetWithoutValue(change);
+    }
+
+    public static string? SetWithoutValue(Contrast change)
+    {
+        if (change.SetValue is null) return change.Set;
+        return change.ReferenceValue is null ? change.Reference : null;
+    }
 }

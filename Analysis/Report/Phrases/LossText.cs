@@ -10,13 +10,6 @@ internal static class LossText
 
     public static bool HasLoss(Measurement run) => run is { Health.Fates.Failed: > 0, ForkedSince: null };
 
-    public static string Verb(long refused, long lost) => (refused, lost) switch
-    {
-        (0, _) => "lost",
-        (_, 0) => "refused",
-        _ => "refused or lost",
-    };
-
     /// <summary>The count of the worst run, and the commonest reason of all. At least one must have a loss.</summary>
     public static string Clause(IEnumerable<Measurement> runs) => Amount(runs) + Reason(runs);
 
@@ -26,7 +19,8 @@ internal static class LossText
         TransactionFates worst = all.MaxBy(one => (one.Failed, one.FailedShare))!;
         string count = Invariant($"{worst.Failed:N0} of {worst.Submitted:N0} transactions");
         if (all.Length > 1) count = $"up to {count} per run";
-        return $"{count} {Were(worst.Failed)} {Verb(all.Sum(one => one.Refused), all.Sum(one => one.Lost))}";
+        string verb = Strings.LossVerb(all.Sum(one => one.Refused), all.Sum(one => one.Lost));
+        return $"{count} {Were(worst.Failed)} {verb}";
     }
 
     public static string Reason(IEnumerable<Measurement> runs)

@@ -185,4 +185,25 @@ internal sealed class MetricFormatter
 
     /// <summary>A share in percent, with a decimal below 10%.</summary>
     public static Prose Percent(double share) => Notation.Share.Text(share);
+
+    /// <summary>An estimate of an upgrade study.</summary>
+    public static Figure FigureOf(string metric, IntervalEstimate estimate) =>
+        Figure.Of(estimate, NotationFor(metric, estimate.Value));
+
+    /// <summary>The notation that suits a value in an upgrade study. Its cells have their unit.</summary>
+    private static Notation NotationFor(string metric, double value)
+    {
+        MetricDefinition known = MetricCatalogue.Named(metric);
+        if (!known.IsOfWindow)
+        {
+            Notation usual = new MetricFormatter(metric, [value]).Notation;
+            return usual with { Unit = usual.UnitInWords };
+        }
+
+        if (known.Unit is "share") return Notation.Rate;
+        if (known == WindowMetrics.Downtime) return Notation.Downtime;
+        if (known == WindowMetrics.FinalizationStall) return Notation.ForDuration(value);
+        if (known.Unit is "s") return Notation.WithDecimals(0, " s");
+        return ExposureMetrics.IsCount(metric) ? Notation.MeanCount : Notation.WithDecimals(1, "");
+    }
 }

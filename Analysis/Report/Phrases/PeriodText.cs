@@ -86,4 +86,18 @@ internal static partial class PeriodText
 
     [GeneratedRegex(@"^(wait-to-.*|(first-)?finality-p\d+|first-finality|(tx|client-told|seal-after)-.*-p\d+)$")]
     private static partial Regex Latency();
+
+    public static string DurationKey(double seconds) =>
+        FormattableString.Invariant($"'duration: {{ time: {Math.Ceiling(seconds / 60)}m }}'");
+}
+
+/// <summary>Formats the range of an event's times over several runs.</summary>
+public static class TimeRange
+{
+    /// <summary>Formats a range such as <c>40 to 45 s</c>, or <c>40 s</c> if all times are within a second.</summary>
+    public static string Text(IReadOnlyCollection<SimTime> times)
+    {
+        (double first, double last) = (times.Min().TotalSeconds, times.Max().TotalSeconds);
+        return Notation.Seconds.Range(last - first < 1 ? last : first, last).Text;
+    }
 }

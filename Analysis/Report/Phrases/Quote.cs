@@ -1,6 +1,7 @@
 using System.IO;
 using System.Text;
 using CsvHelper;
+using CsvHelper.Configuration;
 
 namespace FlowSim.Analysis.Report;
 
@@ -21,6 +22,14 @@ public enum MarkdownPlace
 /// <summary>Escapes user-supplied text for each output format.</summary>
 public static class Quote
 {
+    /// <summary>CsvHelper quotes only the line break that it writes, but readers also end a row at a carriage return.
+    /// </summary>
+    private static readonly CsvConfiguration CsvDialect = new(CultureInfo.InvariantCulture)
+    {
+        NewLine = "\n",
+        ShouldQuote = cell => ConfigurationFunctions.ShouldQuote(cell) || cell.Field.AsSpan().Contains('\r'),
+    };
+
     /// <summary>One word for a POSIX shell, quoted only if it needs to be.</summary>
     public static string Shell(string word) => ShellQuoting.Posix.Spell(word);
 
@@ -47,7 +56,7 @@ public static class Quote
     public static string Csv(string text)
     {
         using StringWriter field = new(CultureInfo.InvariantCulture);
-        using (CsvWriter csv = CsvFormat.WriterOn(field)) csv.WriteField(NoFormula(text));
+        using (CsvWriter csv = OpenCsv(field)) csv.WriteField(NoFormula(text));
         return field.ToString();
     }
 
@@ -103,4 +112,7 @@ public static class Quote
         '&' => i + 1 < text.Length && char.IsAsciiLetter(text[i + 1]),
         _ => false,
     };
+
+    /// <summary>A writer that quotes fields as RFC 4180 asks, and leaves the text open.</summary>
+    internal static CsvWriter OpenCsv(TextWriter text) => new(text, CsvDialect, leaveOpen: true);
 }

@@ -86,7 +86,8 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RecordedTimeli
         .. spec.NodeFaults.Select(fault =>
             OfNodes(fault.During, fault.Nodes.Members.ToArray(), fault.Effect.Wording.Description)),
         .. spec.LinkFaults.Where(one => one.Senders.Members.Length > 0 && one.Receivers.Members.Length > 0)
-            .GroupBy(one => (one.During, Effect: Effect(one))).Select(same => OfLinks([.. same], same.Key.Effect)),
+            .GroupBy(one => (one.During, Effect: NetworkText.EffectOf(one)))
+            .Select(same => OfLinks([.. same], same.Key.Effect)),
     ];
 
     /// <summary>Tells outages without a fixed time where the first begins; null if none did.</summary>
@@ -96,9 +97,6 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RecordedTimeli
         return OfNodes(new Window(first.At, SimTime.Never), [.. stops.Select(stop => stop.Node)],
             isRandom ? "go offline at random from now on" : "go offline until about the activation");
     }
-
-    /// <summary>What happens to the messages of a fault.</summary>
-    public static string Effect(LinkFault fault) => fault.Describe(share => Notation.Written.Text(share).Text);
 
     /// <summary>Names the links of faults with one effect. A link and its reverse are told together.</summary>
     private Chapter OfLinks(LinkFault[] same, string effect)

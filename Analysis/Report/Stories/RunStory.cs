@@ -91,9 +91,9 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
             .SelectMany(same => same.OrderBy(one => one.ShownAt))];
 
     private IEnumerable<string> Opening(int width) =>
-        ((string?[])[Headline, TimeNote]).OfType<string>().SelectMany(text => StatementWriter.Wrapped(text, width, ""));
+        ((string?[])[Headline, TimeNote]).OfType<string>().SelectMany(text => TerminalLines.Wrapped(text, width, ""));
 
-    private string[] Wrapped(Chapter one, int margin, int width) => [.. StatementWriter.Wrapped(
+    private string[] Wrapped(Chapter one, int margin, int width) => [.. TerminalLines.Wrapped(
         $"{StoryWords.Time(one.At, Clock).PadLeft(margin)}  {one.Text}", width, new string(' ', margin + 2))];
 }
 
@@ -124,21 +124,7 @@ internal sealed class StoryWords(RunSpec spec, RunClock? clock)
     /// <summary>A subject and its verb: <c>execution-001 and -004 stop</c>.</summary>
     /// <param name="predicate">What they do, beginning with a verb in the plural.</param>
     public string Clause(IReadOnlyList<string> nodes, string predicate, Naming naming = Naming.Examples) =>
-        $"{Nodes(nodes, naming)} {(nodes.Count > 1 ? predicate : Singular(predicate))}";
-
-    /// <summary>The singular of a predicate that begins with a verb in the plural.</summary>
-    public static string Singular(string predicate)
-    {
-        string verb = predicate.Split(' ')[0];
-        return verb switch
-        {
-            "cannot" => verb,
-            "are" => "is",
-            "have" => "has",
-            "crash" or "go" => verb + "es",
-            _ => verb + "s",
-        } + predicate[verb.Length..];
-    }
+        $"{Nodes(nodes, naming)} {(nodes.Count > 1 ? predicate : Strings.Singular(predicate))}";
 
     /// <summary>A few nodes by name; more by their number and role, with their regions or the first names.</summary>
     public string Nodes(IEnumerable<string> names, Naming naming = Naming.Examples)

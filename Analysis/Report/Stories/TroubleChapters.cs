@@ -3,7 +3,6 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Analysis.Timeline;
 using FlowSim.Specs;
-using static FlowSim.Analysis.Report.DivergenceText;
 using static FlowSim.Analysis.Report.StoryWords;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
@@ -278,7 +277,7 @@ internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, Rec
                 $"A node cannot publish {GossipText.Oversized(message.Kind, message.Bytes)}.");
         if (run.ExceededUplink is { } rate)
             yield return new Chapter(rate.Since, ChapterKind.Trouble,
-                $"Gossip exceeds the uplink: {UplinkFindings.Need(rate.BitsPerSecond).Text}.");
+                $"Gossip exceeds the uplink: {NetworkText.UplinkNeed(rate.BitsPerSecond).Text}.");
         ChainHeights? heights = run.Divergence?.Heights;
         if (FirstIncorrectSeal is var (at, wrong))
             yield return Sealed(at, wrong, "with an incorrect result");
@@ -302,4 +301,15 @@ internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, Rec
             + (run.FinalizedBlocks is null ? Invariant($" and block {log.Sealed.Last} sealed.") : ".");
         return new Chapter(log.EndedAt, ChapterKind.Progress, text) { Block = (ulong)log.Finalized.Last };
     }
+
+    public static string Detectors(DivergenceCase[] cases) => Joined(cases.Select(one => one.Divergence!.DetectedBy)
+        .Where(by => by is not Detector.Nobody).Distinct().Order().Select(by => by switch
+        {
+            Detector.Checker => "its own check against the seals",
+            Detector.ChunkFault => "a verifier's chunk fault",
+            Detector.Suppressor => "conflicting seals",
+            Detector.StateMismatch => "a protocol state mismatch",
+            Detector.LeaderMismatch => "a proposal from an unexpected leader",
+            _ => throw new InvalidOperationException($"{by} has no text"),
+        }), "or");
 }

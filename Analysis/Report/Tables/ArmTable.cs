@@ -13,7 +13,8 @@ internal static class ArmTable
     public static Prose Downtime(ScenarioResult result, string set)
     {
         if (result.Find(WindowMetrics.Downtime.Name, set)?.Estimate is not { } mean) return "-";
-        return Figure.Of(WindowMetrics.Downtime.Name, mean).WithInterval(mean.Censoring is Bound.None).Wide;
+        return MetricFormatter.FigureOf(WindowMetrics.Downtime.Name, mean)
+            .WithInterval(mean.Censoring is Bound.None).Wide;
     }
 
     /// <summary>Formats a difference, as in <c>-32 pp (-43 to -19) better</c>; empty for the baseline.</summary>

@@ -25,7 +25,7 @@ internal static class DowntimeTable
         {
             columns.Add(($"halts {Where(one)} ({Notation.Written.Text(one.Chance)})",
                 set => result.OverriddenConditions.Any(escape => (escape.Set, escape.Variant) == (set, one.Condition))
-                    ? OverrideText.NotTested
+                    ? ContrastText.NotTested
                     : Outages(PrintedRates.ArmOf(result, set, one.Condition))));
         }
 

@@ -34,17 +34,6 @@ internal sealed class ExposureTable(ScenarioResult result)
         + (CommonNodes(rates) is { } nodes ? Invariant($" (of {nodes})") : "")
         + PeriodText.Over(result, ExposureMetrics.Diverged.Name);
 
-    /// <summary>Whether the result counts execution nodes first, and has any.</summary>
-    public static bool Applies(ScenarioResult result) => result.Divergence is { MainRole: Role.Execution } rates
-        && rates.Arms.Any(arm => arm.Exposure is not null);
-
-    /// <summary>Whether Results has exposed starts and their risk: if the scenario names them, or exposure ends by
-    /// itself in all sets.</summary>
-    public static bool IsInResults(ScenarioResult result) => Applies(result)
-        && (result.Divergence!.Arms.All(arm => arm.Exposure is null or { IsZero: true } or { IsSplit: true })
-            || result.PrimaryMetrics.Concat(result.Limits.Select(limit => limit.Metric)).Select(MetricCatalogue.Named)
-                .Any(metric => metric == ExposureMetrics.Starts || metric == ExposureMetrics.Risk.Metric));
-
     /// <summary>For instance <c>≥0.73 (0.40-2.0)</c>; empty for none.</summary>
     public static KeyCell Cell(DivergenceResult result, Estimate? mean) => mean switch
     {
@@ -109,7 +98,7 @@ internal sealed class ExposureTable(ScenarioResult result)
         List<IReadOnlyList<Prose>> rows = [];
         foreach (DivergenceArm arm in rates.Arms)
         {
-            string name = DivergenceText.Qualified(arm);
+            string name = ArmLabels.Qualified(arm);
             rows.Add(Cells(Total(arm) with { Label = name }));
             foreach (ExposureRow kind in ByKind(arm)) rows.Add(Cells(kind with { Label = $"  {kind.Label}" }));
         }

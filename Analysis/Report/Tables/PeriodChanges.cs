@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>How far each latency of a rollout lies from its value before, paired by run.</summary>
 internal static class PeriodChanges
 {
-    private static readonly Period[] Later = [Period.During, Period.Recovery, Period.After];
+    public static readonly Period[] Later = [Period.During, Period.Recovery, Period.After];
 
     /// <summary>The changes of every set, for the details; no table if none was measured.</summary>
     public static SummaryTable[] Table(ScenarioResult result)
@@ -23,15 +23,7 @@ internal static class PeriodChanges
         return rows is [] ? [] : [new SummaryTable(title, ["", .. Later.Select(NameOf)], rows, [])];
     }
 
-    /// <summary>The same for <see cref="EstimatesCsv"/>.</summary>
-    public static IEnumerable<EstimateRow> Rows(ScenarioResult result) =>
-        from sample in SamplesOf(result)
-        from latency in LatencySubject.OfImpact(result)
-        from period in Later
-        select EstimateRow.Of(sample.Set, sample.Condition, PeriodMetrics.In(latency, period))
-            .Part("vs-before", sample.Change(latency, period));
-
-    private static SamplePeriods[] SamplesOf(ScenarioResult result) => [.. SamplePeriods.All(result)
+    public static SamplePeriods[] SamplesOf(ScenarioResult result) => [.. SamplePeriods.All(result)
         .Where(sample => PrintedRates.ArmOf(result, sample.Set, sample.Condition)?.Impact?.Measures.Count > 0)];
 
     private static string NameOf(Period period) => $"{PeriodMetrics.NameOf(period)} minus before";

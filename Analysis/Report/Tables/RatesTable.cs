@@ -74,14 +74,3 @@ public static class RatesTable
         ];
     }
 }
-
-/// <summary>Formats the range of an event's times over several runs.</summary>
-public static class TimeRange
-{
-    /// <summary>Formats a range such as <c>40 to 45 s</c>, or <c>40 s</c> if all times are within a second.</summary>
-    public static string Text(IReadOnlyCollection<SimTime> times)
-    {
-        (double first, double last) = (times.Min().TotalSeconds, times.Max().TotalSeconds);
-        return Notation.Seconds.Range(last - first < 1 ? last : first, last).Text;
-    }
-}

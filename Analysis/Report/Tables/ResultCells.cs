@@ -89,7 +89,7 @@ internal sealed class ResultCells(ScenarioResult result)
     private KeyCell? Mean(MetricDefinition metric, string set, string condition)
     {
         if (result.Find(metric.Name, set, condition)?.Estimate is not { } mean) return null;
-        Figure figure = Figure.Of(metric.Name, mean).WithInterval(result.Seeds > 1);
+        Figure figure = MetricFormatter.FigureOf(metric.Name, mean).WithInterval(result.Seeds > 1);
         bool isRate = mean.Statistic is Statistic.Share || ExposureMetrics.IsCount(metric.Name);
         return isRate && mean.High == 0 ? new KeyCell(DivergenceRows.Zero) { Figure = figure } : new KeyCell(figure);
     }

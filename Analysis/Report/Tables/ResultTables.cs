@@ -30,9 +30,9 @@ internal static class ResultTables
     /// symptoms that a rival lacks.</summary>
     public static string PlaceText(ScenarioResult result, string set) => result.Decision!.PlaceOf(set) switch
     {
-        _ when set == (TuneText.RecommendedIn(result) ?? "") => "recommended",
+        _ when set == ReadoutLeads.RecommendedByTune(result) => "recommended",
         _ when result.Decision.NotRuledOut.Contains(set) => "not yet ruled out",
-        _ when result.OverriddenConditions.Any(one => one.IsRanked && one.Set == set) => OverrideText.NotTested,
+        _ when result.OverriddenConditions.Any(one => one.IsRanked && one.Set == set) => ContrastText.NotTested,
         { Place: <= SetPlace.Unbeaten } when result.Decision.NotRuledOut.Count > 0 => "not yet ruled out",
         { Place: SetPlace.Winner } when !result.MayBeBest(set) => "leads",
         var other => PlaceText(other.Place),
@@ -44,7 +44,7 @@ internal static class ResultTables
         { Place: >= SetPlace.BreaksLimit } => Tone.Bad,
         null => Tone.Plain,
         _ when result.SymptomsOf(set).Any() => Tone.Plain,
-        _ when result.Tune is not null => set == (TuneText.RecommendedIn(result) ?? "") ? Tone.Good : Tone.Plain,
+        _ when result.Tune is not null => set == ReadoutLeads.RecommendedByTune(result) ? Tone.Good : Tone.Plain,
         _ => result.Decision.Best.Contains(set) ? Tone.Good : Tone.Plain,
     };
 

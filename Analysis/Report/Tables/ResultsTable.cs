@@ -8,12 +8,6 @@ namespace FlowSim.Analysis.Report;
 /// </summary>
 internal static class ResultsTable
 {
-    /// <summary>Whether the result is one run of an upgrade, and asks only what happens in it.</summary>
-    public static bool IsStory(ScenarioResult result) =>
-        (result.Subject.IsOfUpgrade() || result.Subject is AnswerSubject.Rollout)
-        && result is { Runs: 1, HaltRisk: null, RuleRollouts: null, Scoreboard.Count: 0, Limits.Count: 0 }
-        && result.Subject is not AnswerSubject.Impact;
-
     /// <summary>The table of any kind of result; null if it has no values.</summary>
     /// <param name="result">The result, with the labels of its arms.</param>
     public static KeyTable? Of(ScenarioResult result, Statement statement, SetDescriptions descriptions)

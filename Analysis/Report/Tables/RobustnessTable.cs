@@ -1,6 +1,5 @@
 using System.IO;
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
@@ -37,21 +36,4 @@ public static partial class RobustnessTable
         text, Columns, released: null,
         study.Sets.SelectMany(set => set.There.Select(there => (Study: study, set.Set, There: there))),
         row => new Estimated(row.Set, row.There.World.Condition, row.There.Figure.Estimate?.Bound, study.Metric));
-}
-
-/// <summary>The sentences of a robustness study.</summary>
-public static partial class RobustnessText
-{
-    /// <summary>
-    /// Says in how many combinations of condition and model variant a set loses, and explains its first loss. The set
-    /// must have one.
-    /// </summary>
-    public static string Losses(RobustnessResult result, string set) => RobustnessStatement.Losses(result, set).Text;
-
-    internal static RobustnessResult ResultOf(RobustnessStudy study, string? set) => set is null
-        ? RobustnessResult.Of(study.Worlds, DecisionOf(study))
-        : RobustnessResult.Of(study.Worlds, [set], study.Worlds[0].Judged.Study.Sets);
-
-    private static Decision? DecisionOf(RobustnessStudy study) =>
-        study.Sets.Count < 2 ? null : Decision.Of([.. study.Worlds.Where(world => world.Instead.Length == 0)]);
 }

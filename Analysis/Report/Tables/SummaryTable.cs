@@ -227,7 +227,7 @@ public sealed record SummaryTable(
         {
             string cell = Escaped(cells[i]);
             text.Write("| ");
-            StatementWriter.Write(text, cell, i == widths.Length - 1 ? last : Tone.Plain);
+            TerminalLines.Write(text, cell, i == widths.Length - 1 ? last : Tone.Plain);
             text.Write(new string(' ', widths[i] - cell.Length + 1));
         }
 

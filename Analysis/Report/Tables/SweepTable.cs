@@ -10,7 +10,7 @@ internal sealed class SweepTable(ScenarioResult result)
 {
     private readonly ResultCells cells = new(result);
 
-    private readonly string[] asked = [.. CurveText.Asked(result)];
+    private readonly string[] asked = [.. ShownMetrics.OfCurve(result)];
 
     private readonly StudyArm[][] lines = [.. StudyArm.Lines(result.Arms.Where(arm => result.Sets.Contains(arm.Set)))
         .GroupBy(line => line[0].Series).SelectMany(same => same)];
@@ -34,7 +34,7 @@ internal sealed class SweepTable(ScenarioResult result)
     /// those have no values or are zero by construction.</summary>
     private static string[] Explained(ScenarioResult result)
     {
-        string main = ExposureFigures.Shown(result, ArmText.MainMetric(result));
+        string main = ExposureFigures.Shown(result, ShownMetrics.MainMetric(result));
         MetricDefinition known = MetricCatalogue.Named(main);
         if (known != WindowMetrics.Diverged && !ExposureMetrics.All.Contains(known)) return [main];
         IEnumerable<string> parts = ExposureMetrics.All.Select(part => part.Name)
@@ -58,7 +58,8 @@ internal sealed class SweepTable(ScenarioResult result)
     public SummaryTable? Key()
     {
         if (asked is []) return null;
-        if (result.Conditions.Count > 1 && MetricFormatter.IsWeighted(result, ArmText.MainMetric(result))) return null;
+        if (result.Conditions.Count > 1 && MetricFormatter.IsWeighted(result, ShownMetrics.MainMetric(result)))
+            return null;
         if (result is not { Curve: null, Causes: [] } && LatencySubject.IsOf(result)) return null;
         if (asked.DistinctBy(metric => MetricCatalogue.Named(metric).IsOfWindow).Count() > 1) return null;
         IEnumerable<string> causes = ShownMetrics.OfUpgrade(result)
@@ -136,7 +137,7 @@ internal sealed class SweepTable(ScenarioResult result)
             .. Levels.Select(level => Array.Find(line, arm => arm.Factors[0].Text == level)?.Set switch
             {
                 null => null,
-                var set when result.IsCancelled(set, condition) => new KeyCell(OverrideText.NotTested),
+                var set when result.IsCancelled(set, condition) => new KeyCell(ContrastText.NotTested),
                 var set => cell(set),
             }),
         ];

@@ -19,16 +19,14 @@ internal sealed class ArmText(ScenarioResult result)
     public static DivergenceResult ByLabel(ScenarioResult result) =>
         result.Divergence! with { Arms = [.. result.Divergence.Arms.Select(arm => arm with { Name = arm.Set })] };
 
-    private bool FollowsOutcomes { get; } = OutcomeAnswer.Applies(result);
+    private bool FollowsOutcomes { get; } = AnswerForm.IsOfOutcomes(result);
 
     private bool HasZeroCount => divergence.Arms.Any(arm => arm.RunsWithDivergence.Events == 0 || arm.Halts is []);
 
     private bool IsOfStrategies => result.Arms.All(arm => arm.Label == arm.Strategy) && result.Conditions.Count == 1;
 
     /// <summary>Whether the report states each strategy's divergence rate when no difference is significant.</summary>
-    private bool AsksForRates => IsOfStrategies && MainMetric(result) == WindowMetrics.Diverged.Name;
-
-    public static string MainMetric(ScenarioResult result) => result.RankingMetrics[0];
+    private bool AsksForRates => IsOfStrategies && ShownMetrics.MainMetric(result) == WindowMetrics.Diverged.Name;
 
     private SweepTable? Sweep { get; } = SweepTrend.HasLines(result) ? new(result) : null;
 
@@ -39,7 +37,7 @@ internal sealed class ArmText(ScenarioResult result)
     /// <summary>Whether the decision says more than that it is open.</summary>
     private bool IsDecided => result.Decision is { } decision
         && (IsOfToday || Sweep is not null || HasNoLeader(decision) || decision.Winners.Count > 0
-            || DecisionText.Improvement(result, decision) is not null
+            || ReadoutLeads.Improvement(result, decision) is not null
             || result.Verdicts.Any(one => one.Set == decision.Ranking[0].Set && one.IsGain));
 
     /// <summary>What the study says about its arms.</summary>
@@ -61,7 +59,7 @@ internal sealed class ArmText(ScenarioResult result)
         claims = Sweep is null ? Ranked(claims, decision) : new CurveText(result).AddedTo(claims) with
         {
             Details = [.. result.Decides.Select(new ReadoutCounts(result, new(result)).CalculatedRisk),
-                .. LimitText.Standings(result, decision, new(result))],
+                .. Readout.ListExcluded(result, decision, new(result))],
             Explanations = LimitText.Exclusions(result, decision.Ranking),
         };
         return claims with
@@ -187,9 +185,10 @@ internal sealed class ArmText(ScenarioResult result)
     }
 
     /// <summary>The sets in which the main metric counted no run under any condition.</summary>
-    private string[] Unharmed => MainMetric(result) is not ("halted" or "halt-or-incorrect-seal") ? []
+    private string[] Unharmed => ShownMetrics.MainMetric(result) is not ("halted" or "halt-or-incorrect-seal") ? []
         : [.. result.Sets.Where(set => result.Conditions.All(condition =>
-            result.Find(MainMetric(result), set, condition)?.Estimate is { Value: 0, Censoring: Bound.None }))];
+            result.Find(ShownMetrics.MainMetric(result), set, condition)?.Estimate
+                is { Value: 0, Censoring: Bound.None }))];
 
     private bool HasNoPair =>
         result.Decision!.Outcome is DecisionOutcome.Inconclusive && RejoinText.LeavesNoPair(result, result.Sets);
@@ -210,8 +209,6 @@ internal sealed class ArmText(ScenarioResult result)
         if (hasRates) yield break;
         foreach (SummaryTable table in DowntimeTable.Recoveries(divergence)) yield return table;
     }
-
-    public static StudyArm ArmOf(ScenarioResult result, string set) => result.Arms.First(arm => arm.Set == set);
 
     /// <summary>
     /// Whether to report a drawback. For a metric of the upgrade's observation window, the CI of the difference must
@@ -268,7 +265,7 @@ internal sealed class ArmText(ScenarioResult result)
         else if (sweep is { HasLowerBounds: true })
         {
             yield return DivergenceTable.Censored
-                + (CompressionText.Hidden(result, MainMetric(result)) is { } why ? $" Also, {why}." : "");
+                + (CompressionText.Hidden(result, ShownMetrics.MainMetric(result)) is { } why ? $" Also, {why}." : "");
         }
 
         if (result.RankingMetrics.Concat(result.Limits.Select(limit => limit.Metric)).Any(IsPause)

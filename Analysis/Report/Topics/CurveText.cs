@@ -26,7 +26,7 @@ internal sealed class CurveText(ScenarioResult result)
 
     private string[] CountedProblems => [.. Told.Select(one => one.CountedProblem).OfType<string>()];
 
-    private bool FollowsOutcomes => OutcomeAnswer.Applies(result);
+    private bool FollowsOutcomes => AnswerForm.IsOfOutcomes(result);
 
     /// <summary>The curves of a study's diverged runs, and of its other measures of divergence that are not 0.
     /// </summary>
@@ -63,7 +63,7 @@ internal sealed class CurveText(ScenarioResult result)
     /// <summary>Adds the sweep of an upgrade's own inputs to its study's claims.</summary>
     public Claims AddedTo(Claims study)
     {
-        SweepTrend trend = new(result, Asked(result).First());
+        SweepTrend trend = new(result, ShownMetrics.OfCurve(result).First());
         Contrast? gap = trend.BetweenSets();
         string? advice = FollowsOutcomes ? null : NoVerdictText.OnSeeds(result, gap ?? trend.Steepest);
         return WithLines(study, Verdict(gap)) with { Provisos = [("seeds", advice)] };
@@ -74,17 +74,6 @@ internal sealed class CurveText(ScenarioResult result)
         result is { Arms.Count: > 0, Curve: { } curve } && result.Subject.IsOfUpgrade()
             ? new CurveText(result).OfEnvironment(curve)
             : null;
-
-    /// <summary>The deciding metrics in the written order. A study of divergence begins with the diverged runs.
-    /// </summary>
-    public static IEnumerable<string> Asked(ScenarioResult result)
-    {
-        if (result is { Curve: null, Arms: [] }) return result.Decides.DefaultIfEmpty(ArrivalObserver.FinalP50.Name);
-        if (result.Arms is []) return SweepCurve.MetricsOf(result);
-        if (AnswerSubjects.HasNoRisk(result)) return ShownMetrics.OfPrice(result).Take(1);
-        if (!ReadoutLeads.CountsRuns(result)) return result.Decides;
-        return result.Decides.Prepend(Tally.DivergedRuns.Metric).Distinct();
-    }
 
     /// <summary>How to learn which sizes meet the limits; null if the runs show that.</summary>
     public static string? SizeAdvice(ScenarioResult result, IReadOnlyList<CommitteeResult> committees)
@@ -104,7 +93,7 @@ internal sealed class CurveText(ScenarioResult result)
         if (limits.Applies && result is { HasDefaultMetric: true, Curve: null or { Levels: [] } })
             return [limits.Binding.Metric];
         bool isNamed = result.NamesMetric && CurveLine.NumericFactor(result) is not null;
-        return Asked(result).OrderBy(metric => isNamed && !result.Decides.Contains(metric));
+        return ShownMetrics.OfCurve(result).OrderBy(metric => isNamed && !result.Decides.Contains(metric));
     }
 
     /// <summary>An upgrade's incorrect seals and halts, which are told whether or not they decide.</summary>

@@ -16,7 +16,8 @@ internal static class DecisionText
         Claims claims = new(Topic.Study) { Tables = [ResultBlocks.Details(result)] };
         if (result.Unchanged.NoSetCanDiffer) return claims;
         Decision? decision = result.Decision;
-        Contrast? gain = decision is null ? null : Improvement(result, decision) ?? decision.Gains.FirstOrDefault();
+        Contrast? gain = decision is null ? null
+            : ReadoutLeads.Improvement(result, decision) ?? decision.Gains.FirstOrDefault();
         claims = claims with
         {
             Caveats = [Evidence(gain, result.Seeds)],
@@ -52,36 +53,13 @@ internal static class DecisionText
         ("ranking", !result.HasDefaultMetric ? null
             : $"Ranked by {result.PrimaryMetrics[0]}, because the scenario has no 'decides'.");
 
-    /// <summary>The sets that the report's conclusion names as better or best.</summary>
-    public static string[] Recommended(ScenarioResult result, Decision decision) =>
-    [
-        .. (Improvement(result, decision) is { } gain ? decision.Winners.Prepend(gain.Set) : decision.Winners)
-            .Distinct(),
-    ];
-
     /// <summary>The sets that the decision's sentence may call better, ahead, best or equivalent.</summary>
     public static string[] Favoured(ScenarioResult result, Decision decision) =>
     [
-        .. Recommended(result, decision),
+        .. ReadoutLeads.Recommended(result, decision),
         .. decision.At(SetPlace.Unbeaten).Where((set, i) =>
             i == 0 || IsAbout(decision, set) || decision.Outcome is not DecisionOutcome.Inconclusive)
             .Except(decision.FalseGains.Select(gain => gain.Set)),
-    ];
-
-    /// <summary>
-    /// Finds the best eligible set that beats the baseline, and returns its largest gain; null without such a set.
-    /// </summary>
-    public static Contrast? Improvement(ScenarioResult result, Decision decision) =>
-        Improvers(result, decision) is [var best, ..]
-            ? result.Verdicts.Where(one => (one.Set, one.Reference) == (best, result.Sets[0]) && one.IsGain)
-                .MaxBy(one => (result.IsOfCruiseControl && CruiseMetrics.Leads(one), one.Size))
-            : null;
-
-    /// <summary>The best-ranked eligible sets that beat the baseline.</summary>
-    private static string[] Improvers(ScenarioResult result, Decision decision) =>
-    [
-        .. decision.Ranking.Where(set => set.IsEligible && decision.Beats(set.Set, result.Sets[0]))
-            .GroupBy(set => set.Place, set => set.Set).Take(1).SelectMany(sets => sets),
     ];
 
     /// <summary>The leaders that the Answer says beat the baseline, or are ahead of it.</summary>

@@ -4,17 +4,8 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Summarizes a divergence result: study size, failures, conclusion, table, drawbacks and caveats.</summary>
-public static class DivergenceAnswer
+public static partial class DivergenceAnswer
 {
-    /// <summary>Builds the summary with errors and warnings.</summary>
-    /// <param name="isShort">Whether to name only the first few arms that have a kind of failure.</param>
-    public static Statement Of(DivergenceResult result, bool isShort)
-    {
-        Claims rates = Of(result) with { Conclusion = Conclusion(result) };
-        Statement statement = Composer.Of(Framed(result), [rates], FindingCatalogue.Of(Framed(result), isShort));
-        return statement with { Diagnostics = DiagnosticsOf(result, isShort) };
-    }
-
     /// <summary>
     /// The findings of a standalone divergence result, except those that the report's conclusion already states.
     /// </summary>
@@ -25,7 +16,7 @@ public static class DivergenceAnswer
     internal static Claims? Of(ScenarioResult result)
     {
         if (result.Divergence is not { } rates) return null;
-        if (OutcomeAnswer.Applies(result)) return Evidence(rates);
+        if (AnswerForm.IsOfOutcomes(result)) return Evidence(rates);
         var counts = result.Scoreboard is [] ? DivergenceCounts.Of(result, new ReadoutNames(result)) : null;
         return Of(rates) with
         {
@@ -78,5 +69,5 @@ public static class DivergenceAnswer
         result.Arms.All(arm => arm.RunsActivated + arm.StuckNodes == 0);
 
     private static ScenarioResult Framed(DivergenceResult result) =>
-        ResultText.Frame([.. result.Arms.Select(arm => arm.Name)]) with { Divergence = result };
+        FindingCatalogue.Frame([.. result.Arms.Select(arm => arm.Name)]) with { Divergence = result };
 }

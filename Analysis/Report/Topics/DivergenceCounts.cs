@@ -56,7 +56,7 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
     /// <summary>Null unless the answer counts the divergence of several sets, and some node diverged.</summary>
     public static DivergenceCounts? Of(ScenarioResult result, ReadoutNames names)
     {
-        bool isOutcome = OutcomeAnswer.Applies(result);
+        bool isOutcome = AnswerForm.IsOfOutcomes(result);
         if (result.Sets.Count < 2 || !(isOutcome || ReadoutLeads.CountsRuns(result))) return null;
         if (!result.Divergence!.Arms.Any(HasDiverged)) return null;
         return new DivergenceCounts(result.Divergence, arm => names.Set(arm.Set))

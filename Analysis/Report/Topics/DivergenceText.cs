@@ -54,7 +54,7 @@ public static class DivergenceText
         string where = arms switch
         {
             [var only] => $"in {Count(only.Runs, "run")}{(Course(only) is { } course ? $": {course}" : "")}",
-            [_, _] => $"under {Joined(arms.Select(Qualified), "or")}",
+            [_, _] => $"under {Joined(arms.Select(ArmLabels.Qualified), "or")}",
             _ => $"under any of the {Arms(result, arms.Length)}",
         };
         return $"{none} {where}{(arms.Any(arm => arm.StuckNodes > 0) ? ", but some nodes got stuck" : "")}.";
@@ -62,7 +62,7 @@ public static class DivergenceText
 
     /// <summary>Names or counts some arms; empty if the result has only one.</summary>
     private static string Under(DivergenceResult result, DivergenceArm[] arms) => result.Arms.Count == 1 ? ""
-        : " under " + (arms.Length > 2 ? Arms(result, arms.Length) : Joined(arms.Select(Qualified), "and"));
+        : " under " + (arms.Length > 2 ? Arms(result, arms.Length) : Joined(arms.Select(ArmLabels.Qualified), "and"));
 
     /// <summary>
     /// Says whether the upgrade activated, and whether joining or other nodes on the old version stopped. Null if it
@@ -89,17 +89,6 @@ public static class DivergenceText
                 ? $"every {noun} on the old version stopped"
                 : null;
     }
-
-    internal static string Detectors(DivergenceCase[] cases) => Joined(cases.Select(one => one.Divergence!.DetectedBy)
-        .Where(by => by is not Detector.Nobody).Distinct().Order().Select(by => by switch
-        {
-            Detector.Checker => "its own check against the seals",
-            Detector.ChunkFault => "a verifier's chunk fault",
-            Detector.Suppressor => "conflicting seals",
-            Detector.StateMismatch => "a protocol state mismatch",
-            Detector.LeaderMismatch => "a proposal from an unexpected leader",
-            _ => throw new InvalidOperationException($"{by} has no text"),
-        }), "or");
 
     /// <summary>The arms' inherent drawbacks, independent of any run.</summary>
     public static IEnumerable<string> Drawbacks(DivergenceResult result) => result.Arms
@@ -208,10 +197,6 @@ public static class DivergenceText
     /// <summary>What the diverged nodes of some arms are counted in.</summary>
     internal static string Per(DivergenceResult result, DivergenceArm[] arms) =>
         (arms.Any(arm => arm.Runs > 1) ? $" per {result.CountedPer}" : "") + PeriodText.Over(result, arms);
-
-    /// <summary>An arm's name, marked if flow-go lacks its strategy or safeguard.</summary>
-    internal static string Qualified(DivergenceArm arm) =>
-        arm.Name + (arm.Drawback is null ? "" : ArmLabels.NotInFlowGo);
 
     /// <summary>
     /// Names the kind of event, such as restores, behind more than half of a role's divergences, if any.

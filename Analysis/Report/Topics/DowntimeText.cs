@@ -101,7 +101,7 @@ internal sealed class DowntimeText(ScenarioResult result)
                     + ". Changing them needs no new "
                 + "runs.";
         }
-        else if (ArmText.MainMetric(result) != Metric || result.Decision is null) yield break;
+        else if (ShownMetrics.MainMetric(result) != Metric || result.Decision is null) yield break;
 
         if (result.HaltRisk?.Arms.All(arm => arm.DirectBecause is null) == true) yield break;
         Measurement[] runs =

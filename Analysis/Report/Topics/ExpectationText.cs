@@ -11,7 +11,7 @@ internal static class ExpectationText
     /// <summary>Without a primary metric, it opens the Answer. A miss is never left to the details.</summary>
     public static Claims? Of(ScenarioResult result)
     {
-        if (OutcomeAnswer.Applies(result)) return null;
+        if (AnswerForm.IsOfOutcomes(result)) return null;
         Claims claims = new(Topic.Expectations);
         if (result.PrimaryMetrics is []) return claims with { Opening = Sentence(result) };
         return Misses(result).Any() ? claims with { Qualifiers = [Sentence(result)] }

@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.ExposureFigures;
 using static FlowSim.Analysis.Report.Prose;
@@ -12,7 +11,7 @@ internal static class ExposureText
     /// <summary>The claims on an upgrade in which an execution node could diverge; otherwise null.</summary>
     public static Claims? Of(ScenarioResult result)
     {
-        if (!result.Subject.IsOfUpgrade() || !ExposureTable.Applies(result)) return null;
+        if (!result.Subject.IsOfUpgrade() || !ShownMetrics.CountsExposure(result)) return null;
         DivergenceResult rates = result.Divergence!;
         ArmExposure[] arms =
             [.. rates.Arms.Select(arm => arm.Exposure).OfType<ArmExposure>().Where(arm => !arm.IsZero)];
@@ -22,7 +21,7 @@ internal static class ExposureText
         bool isAsked = IsAsked(result) && result.Runs > 1;
         bool hasDiverged = arms.Any(arm => arm is { GrowsWithWindow: true, Diverged.Value: > 0 });
         bool isPeriodTold = result.Runs > 1 && (isAsked || hasDiverged);
-        bool isInResults = ExposureTable.IsInResults(result);
+        bool isInResults = ShownMetrics.ShowsExposure(result);
         ExposureTable table = new(result);
         return new Claims(Topic.Exposure)
         {
@@ -38,10 +37,7 @@ internal static class ExposureText
 
     /// <summary>Whether the answer is about how often execution nodes diverge.</summary>
     public static bool IsAsked(ScenarioResult result) =>
-        result.PrimaryMetrics is not [var main, ..] || CountsDivergence(main);
-
-    public static bool CountsDivergence(string metric) => MetricCatalogue.Named(metric) == WindowMetrics.Diverged
-        || ExposureMetrics.IsCount(metric) || RateMetrics.Find(metric) is { Role: Role.Execution };
+        result.PrimaryMetrics is not [var main, ..] || ReadoutLeads.CountsDivergence(main);
 
     /// <summary>How far behind the exposed starts were, which decides their risk.</summary>
     private static Prose? Behind(DivergenceResult rates)

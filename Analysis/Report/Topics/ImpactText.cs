@@ -60,7 +60,7 @@ internal static class ImpactText
                let own = PrintedRates.ArmOf(result, sample.Set, sample.Condition)
                from arm in arms.Where(one => (one.Scenario, one.Set) == (own?.Scenario, own?.Set))
                orderby sample.In(latency, Period.After)?.Value ?? double.MaxValue
-               select new Told(sample, isNamed ? $" under {DivergenceText.Qualified(arm)}" : "", Period.After),
+               select new Told(sample, isNamed ? $" under {ArmLabels.Qualified(arm)}" : "", Period.After),
         ];
         if (sets.MaxBy(one => one.Sample.In(latency, Period.During)?.Value) is not { } worst) return [];
         return [.. sets.Take(1).Union(sets.TakeLast(1)), worst with { Period = Period.During }];

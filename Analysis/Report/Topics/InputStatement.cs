@@ -14,7 +14,7 @@ internal static class InputStatement
     {
         if (result.Sensitivity?.Inputs is not { } inputs) return null;
         ScheduleEstimate[] ranked = [.. result.ScheduleEstimates?.Where(one => one.Inputs.Count > 0) ?? []];
-        Prose[] deciding = [.. ranked.Select(one => EstimateText.Deciding(one)
+        Prose[] deciding = [.. ranked.Select(one => EstimateClaims.Deciding(one)
             ?? Say($"No input moves the estimated divergence of {one.Set}, {EstimateText.Percent(one.Share)}."))];
         string[] reversals = [.. inputs.Reversals.GroupBy(one => one.Set).Select(Reversal)];
         Prose[] lines = inputs.Estimated.Count > 0 && result.Sets.Count > 1 && reversals.Length == 0
@@ -29,8 +29,8 @@ internal static class InputStatement
             // Results has the estimates only if they lead.
             Explanations = leads ? [] : deciding,
             Details = lines.Skip(leads ? 1 : deciding.Length),
-            Tables = [.. ranked.Select(EstimateText.Table)],
-            Key = ranked.Length > 1 ? EstimateText.TableOfAll(ranked) : null,
+            Tables = [.. ranked.Select(EstimateClaims.Table)],
+            Key = ranked.Length > 1 ? EstimateClaims.TableOfAll(ranked) : null,
             Caveats = [("estimates", ranked.Length > 0 ? OneAtATime : null),
                 .. inputs.Skipped.Select(one => ("variants", (Prose?)$"Skipped {one.Variant}: {one.Reason}."))],
             Notes = [.. Notes(inputs, ranked.Length > 0)],
@@ -44,10 +44,10 @@ internal static class InputStatement
         && (result.Sets.Count > 1 || inputs.Reversals.Count > 0
             || result.ScheduleEstimates?.Any(one => one.Inputs.Count > 0) is true)
         && !result.Problems.Any(problem => problem.IsHalt)
-        && varied.Answers.All(one => SensitivityStatement.Reversal(one) is null);
+        && varied.Answers.All(one => SensitivityText.Reversal(one) is null);
 
     private static string Reversal(IGrouping<string, EstimatedReversal> set) =>
-        $"By the estimates, {set.Key} is {SensitivityStatement.Relation(set.First().Assumed)} {set.First().Reference} "
+        $"By the estimates, {set.Key} is {SensitivityText.Relation(set.First().Assumed)} {set.First().Reference} "
         + "in divergence as assumed, but " + string.Join("; ", set.GroupBy(one => one.Verdict).Select(same =>
             $"{Ordering.NameOf(same.Key)} with {Joined(same.Select(one => one.Variant), "or")}")) + ".";
 

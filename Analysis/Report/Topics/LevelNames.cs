@@ -23,7 +23,7 @@ internal sealed class LevelNames(ScenarioResult result)
         IGrouping<string, CurveLine>[] alike = [.. lines
             .Where(line => line.Points.Any(point => sets.Contains(point.Set)))
             .GroupBy(line => SweepLabels.Ranges(Marked(line)))];
-        if (alike.Length > FindingText.MostNamed || lines.Any(line => line.Points.Count == 1)) return null;
+        if (alike.Length > Strings.MostNamedSets || lines.Any(line => line.Points.Count == 1)) return null;
         string all = denies ? " at any level" : " at every level";
         return string.Join(denies ? ", or" : ", and", alike.Select((same, i) => Phrase([.. same], namesKey && i == 0)));
 

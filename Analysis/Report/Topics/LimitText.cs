@@ -37,31 +37,6 @@ internal static class LimitText
             : "";
     }
 
-    /// <summary>The Answer's lines on the sets that do not qualify, or not in every run. Bounds has the values.
-    /// </summary>
-    public static IEnumerable<string> Standings(ScenarioResult result, Decision decision, ReadoutNames names)
-    {
-        LimitRange range = new(result);
-        if (Reasons(place => place >= SetPlace.BreaksLimit) is [_, ..] ruledOut) yield return $"Ruled out: {ruledOut}";
-        if (Reasons(place => place is SetPlace.LimitUnconfirmed) is [_, ..] open)
-            yield return $"Not shown to qualify: {open}";
-        string[] breaking = [.. ReadoutLeads.Leaders(result, decision).Where(set => RarelyBroken(result, set).Any())];
-        if (breaking is not []) yield return $"Some runs break a limit with {names.Sets(breaking)}.";
-
-        string Reasons(Func<SetPlace, bool> isListed) => string.Join("; ", decision.Ranking
-            .Where(one => isListed(one.Place) && (one.Place > SetPlace.BreaksLimit || !range.Tells(one.Set)))
-            .GroupBy(one => Reason(result, one), one => one.Set)
-            .Select(same => $"{(same.Count() == result.Sets.Count ? "every set" : names.Sets(same))} ({same.Key})"));
-    }
-
-    private static string Reason(ScenarioResult result, PlacedSet set)
-    {
-        if (set.Place is SetPlace.SealsIncorrectly) return "incorrect seals";
-        if (set.Place is SetPlace.Halts) return set.HarmKinds.Contains(Harm.Halt) ? "halt" : "halt, fork or violation";
-        if (Of(result, set.Set).FirstOrDefault() is not { } limit) return "limits";
-        return $"limit on {result.Labelled(limit.Metric).Called}{MetricFormatter.Under(limit.Condition, result)}";
-    }
-
     /// <summary>Sentences on the sets that are disqualified, or may break a limit.</summary>
     public static IEnumerable<Prose> Exclusions(ScenarioResult result, IReadOnlyList<PlacedSet> sets)
     {

@@ -7,24 +7,10 @@ using static FlowSim.Analysis.Report.Prose;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>What an answer says of load: which rate the network bears, how a burst ends, and what it costs.</summary>
+/// <summary>Says which rate the network bears, how a burst ends, and what it costs.</summary>
 internal static class LoadText
 {
     private static readonly Notation Counted = new("", count => FormattableString.Invariant($"{count:0.#}"));
-
-    public static Claims? Of(ScenarioResult result)
-    {
-        if (!result.Samples.SelectMany(one => one.Runs).Any(DependsOnCapacity)) return null;
-        Prose? conclusion = Conclusion(result);
-        return new Claims(Topic.Load)
-        {
-            Conclusion = Leads(result) ? conclusion : null,
-            Details = conclusion is null || Leads(result) ? [] : ByCondition(result, conclusion),
-            Caveats =
-                [("capacity", "Capacities follow from assumed processing times; put measured ones under "
-                    + "'processing'.")],
-        };
-    }
 
     /// <summary>Whether the load is the question: the file names no metric and no condition, and no two sets have the
     /// same peak rate.</summary>
@@ -58,28 +44,13 @@ internal static class LoadText
         _ => Say($"recovery from the burst takes {Notation.Seconds.Text(seconds.Value)}"),
     };
 
-    private static bool DependsOnCapacity(Measurement run) => run.Health is { } health && (health.Load is not null
-        || health.Drops is not null
-        || health.Overloads.Any(one => one.Cause is StallCause.SlowExecution or StallCause.SlowVerification));
-
-    private static Prose? Conclusion(ScenarioResult result)
+    public static Prose? Conclusion(ScenarioResult result)
     {
         if (result is not { Subject: AnswerSubject.Metrics, PrimaryMetrics: [], Committees: null }
             || result.Problems.Any(one => one.IsHalt)) return null;
         ScopedRuns[] sets = [.. result.Samples.Where(one => one.Scope.Condition is null).OrderBy(PeakRate)];
         if (sets is [] || PeakRate(sets[0]) is null || sets.DistinctBy(PeakRate).Count() < sets.Length) return null;
         return sets is [var only] ? Outcome(metric => Typical(result, only, metric)) : Threshold(result, sets);
-    }
-
-    /// <summary>The base case's conclusion, and then how the only set fares under each condition.</summary>
-    private static IEnumerable<Prose?> ByCondition(ScenarioResult result, Prose conclusion)
-    {
-        yield return Say($"Base case: {conclusion}");
-        foreach (ScopedRuns there in result.Samples.Where(one => result.Sets is [_] && one.Scope.Condition is not null))
-        {
-            if (Outcome(metric => Typical(result, there, metric)) is { } outcome)
-                yield return Say($"Condition '{there.Scope.Condition}': {outcome}");
-        }
     }
 
     /// <summary>Between which peak rates overloads begin; null if a higher rate has none.</summary>
@@ -105,7 +76,7 @@ internal static class LoadText
 
     private static double? PeakRate(ScopedRuns set) => set.Runs.Max(run => run.Health?.Load?.PeakRate);
 
-    private static Bounded? Typical(ScenarioResult result, ScopedRuns set, MetricDefinition metric) =>
+    public static Bounded? Typical(ScenarioResult result, ScopedRuns set, MetricDefinition metric) =>
         result.Find(metric.Name, set.Scope.Set!, set.Scope.Condition)?.Estimate is { } median
             ? new(median.Value, median.Censoring)
             : null;

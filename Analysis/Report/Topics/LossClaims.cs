@@ -9,7 +9,7 @@ internal static class LossClaims
     public static Claims? For(ScenarioResult result, Diagnostic[] findings)
     {
         HashSet<string?> sets = [.. result.Sets.Where(set => BearsOnAnswer(result, set))];
-        if (sets.Count == 0 || OutcomeAnswer.Applies(result)) return null;
+        if (sets.Count == 0 || AnswerForm.IsOfOutcomes(result)) return null;
         Diagnostic losses = findings.First(one => one.Code is LossFindings.Code);
         IEnumerable<Prose> sentences = new OutcomeSentences(result, new ReadoutNames(result, isMarked: false))
             .Tell(losses with { Occurrences = [.. losses.Occurrences.Where(one => sets.Contains(one.Scope.Set))] });

@@ -6,10 +6,8 @@ namespace FlowSim.Analysis.Report;
 internal static class NeededDuration
 {
     /// <summary>The key and its value, in quotes; null if the runs are long enough.</summary>
-    public static string? Of(ScenarioResult result) => Seconds(result) is { } seconds ? Key(seconds) : null;
-
-    public static string Key(double seconds) =>
-        FormattableString.Invariant($"'duration: {{ time: {Math.Ceiling(seconds / 60)}m }}'");
+    public static string? Of(ScenarioResult result) =>
+        Seconds(result) is { } seconds ? PeriodText.DurationKey(seconds) : null;
 
     /// <summary>In the time of the scenario file, which is real in a study and simulated in a script.</summary>
     public static double? Seconds(ScenarioResult result)
@@ -47,4 +45,13 @@ internal static class NeededDuration
     private static IEnumerable<SamplePeriods> Unfinished(ScenarioResult result) =>
         result.Decision is not { Unfinished: [_, ..] sets } ? []
             : SamplePeriods.All(result).Where(one => one.HasUnfinishedRollout && sets.Contains(one.Set));
+
+    /// <summary>What Next says; null if the runs are long enough for Results and the limits.</summary>
+    public static string? AdviceOnTails(ScenarioResult result)
+    {
+        if (ShortTailText.All(result) is []) return null;
+        if (ShortTailText.NeededSeconds(result) is null)
+            return "some runs stalled, so longer runs will show longer waits";
+        return $"write {Of(result)} in the scenario";
+    }
 }

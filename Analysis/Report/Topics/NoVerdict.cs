@@ -101,24 +101,11 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
         result.Verdicts.Any(one => one.Set == set && one.HidesOwnValue && result.PrimaryMetrics.Contains(one.Metric)
             && decision.Ranking.Any(rival => rival.IsEligible && rival.Set == one.Reference));
 
-    /// <summary>The set that has none of the starts which a metric counts; null if both sets have some.</summary>
-    public static string? WithoutCases(Contrast change)
-    {
-        if (RateMetrics.Find(change.Metric) is null && change.Metric != ExposureMetrics.Starts.Name) return null;
-        return Unvalued(change);
-    }
-
-    private static string? Unvalued(Contrast change)
-    {
-        if (change.SetValue is null) return change.Set;
-        return change.ReferenceValue is null ? change.Reference : null;
-    }
-
     private static NoVerdict WhyCensored(ScenarioResult result, Contrast change)
     {
         string[] both = [change.Set, change.Reference];
         Period? period = PeriodMetrics.Find(change.Metric)?.Period;
-        if (WithoutCases(change) is { } idle) return new(NoCases, change, idle);
+        if (ContrastText.SetWithoutCases(change) is { } idle) return new(NoCases, change, idle);
         if (CompressionText.Hidden(result, change.Metric) is not null) return new(Compressed, change);
         if (UnfinishedFindings.Censors(result)) return new(CutWindow, change);
         if (both.Any(HasHalt)) return new(Halts, change);
@@ -128,7 +115,8 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
             return new(Endless, change);
         if (both.Select(RunsOf).Any(NeverSettle)) return new(Unsettled, change);
         if (period is Period.After) return new(ShortPeriod, change);
-        if (period is not null && Unvalued(change) is { } lacking) return new(NoPeriod, change, lacking);
+        if (period is not null && ContrastText.SetWithoutValue(change) is { } lacking)
+            return new(NoPeriod, change, lacking);
         return new(EndedFirst, change);
 
         Measurement[] RunsOf(string set) => KeyMetricText.RunsOf(result, set, change.Condition);

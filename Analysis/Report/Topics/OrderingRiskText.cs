@@ -2,7 +2,6 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.DivergenceText;
 using static FlowSim.Analysis.Report.Prose;
-using static FlowSim.Analysis.Report.RareCauseText;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
 
@@ -38,23 +37,12 @@ internal sealed class OrderingRiskText(RareCauseResult result)
             Provisos = Strategies.SelectMany(Strata).Select(text => ("strata", (Prose?)text)),
             Tables = [.. Strategies.Select(Table)],
             Key = Totals(),
-            Minor = [.. WithoutGain(screening)],
+            Minor = [.. RareCauseText.WithoutGain(screening)],
             Caveats = [("period", Truncation)],
             Drawbacks = [.. Drawbacks(first)],
-            Notes = [.. Notes(), .. CommonNotes(result), .. first.OtherAssumptions],
+            Notes = [.. Notes(), .. RareCauseClaims.CommonNotes(result), .. first.OtherAssumptions],
         };
     }
-
-    public static IEnumerable<string> WithoutGain(OrderingScreening screening) =>
-        from same in screening.WithoutGain.GroupBy(one => one.Reason, one => one.Strategy)
-        select $"Screening gains nothing under {Joined(same, "and")}: " + same.Key switch
-        {
-            NoGain.NoActivation => "without an activation, the affected chunks decide the outcome, not the orderings.",
-            NoGain.Bug => "the release's bug strikes in any ordering.",
-            NoGain.NoUnsafeOrdering => "the schedules have no unsafe or stuck ordering, or too few for a stratum.",
-            NoGain.SameLoss => "nearly all schedules lose the same number of nodes.",
-            _ => throw new InvalidOperationException($"{same.Key} has no text"),
-        };
 
     public StratumRisk Total(string strategy, RiskOutcome outcome) => result.Find(strategy, Stratum.Total, outcome)!;
 
@@ -106,12 +94,12 @@ internal sealed class OrderingRiskText(RareCauseResult result)
         string risk = result.IsTruncated ? "halt risk within the window" : "total halt risk";
         StratumRisk[] totals = [.. Strategies.Select(strategy => Total(strategy, RiskOutcome.Halt))];
         StratumRisk worst = totals.MaxBy(total => (total.Risk.Value, total.Risk.High))!;
-        string name = Qualified(result, worst.Strategy);
+        string name = RareCauseClaims.Qualified(result, worst.Strategy);
         Prose one = $"Under {name}, the {risk} per upgrade is {SizeOf(worst)}";
         if (totals.Length > 1)
         {
-            return $"The {risk} per upgrade is " + Joined(
-                totals.Select(total => Say($"{SizeOf(total)} under {Qualified(result, total.Strategy)}")), "and") + ".";
+            return $"The {risk} per upgrade is " + Joined(totals.Select(total =>
+                Say($"{SizeOf(total)} under {RareCauseClaims.Qualified(result, total.Strategy)}")), "and") + ".";
         }
 
         return worst.Events == 0 ? Say($"{one}; no run halted.") : Say($"{one} (95% CI {Ends(worst)}).");
@@ -170,7 +158,7 @@ internal sealed class OrderingRiskText(RareCauseResult result)
     private SummaryTable Totals() => new("Total risk per upgrade (95% CI)",
         ["", "halted", $"incorrect seal{SealMark}"],
         [
-            .. Strategies.Select(strategy => (Prose[])[Qualified(result, strategy),
+            .. Strategies.Select(strategy => (Prose[])[RareCauseClaims.Qualified(result, strategy),
                 TotalCell(Total(strategy, RiskOutcome.Halt)), TotalCell(Total(strategy, RiskOutcome.IncorrectSeal))]),
         ], []);
 

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 
@@ -27,7 +28,7 @@ internal sealed class Readout(ScenarioResult result, Decision decision)
         DecisionLine verdict = new(result, decision, Names) { IsInFlowGo = isInFlowGo };
         LeaderGains gains = new(result, decision) { Counted = counts?.ToldProblems ?? [] };
         List<Prose> lines = [];
-        if (OutcomeAnswer.Applies(result))
+        if (AnswerForm.IsOfOutcomes(result))
         {
             // The outcomes have the counts.
             return claims with { Details = [FollowsFrom(counts) ? null : verdict.Text(), .. gains.Lists(Names)] };
@@ -44,7 +45,7 @@ internal sealed class Readout(ScenarioResult result, Decision decision)
             Conclusion = lines[0],
             Qualifiers = lines.Skip(1),
             Evidence = Evidence(gains),
-            Details = [.. LimitText.Standings(result, decision, Names)],
+            Details = [.. ListExcluded(result, decision, Names)],
             Praised = [.. claims.Praised, .. gains.Praised],
             ToldProblems = gains.Counted,
         };
@@ -77,5 +78,31 @@ internal sealed class Readout(ScenarioResult result, Decision decision)
         return isSettled && leaders.ToHashSet().SetEquals(counts.Spared) && leaders.All(result.MayBeBest);
 
         bool BeatsEligibleSet(string set) => decision.At(SetPlace.Beaten).Any(other => decision.Beats(set, other));
+    }
+
+    /// <summary>The Answer's lines on the sets that do not qualify, or not in every run. Bounds has the values.
+    /// </summary>
+    public static IEnumerable<string> ListExcluded(ScenarioResult result, Decision decision, ReadoutNames names)
+    {
+        LimitRange range = new(result);
+        if (Reasons(place => place >= SetPlace.BreaksLimit) is [_, ..] ruledOut) yield return $"Ruled out: {ruledOut}";
+        if (Reasons(place => place is SetPlace.LimitUnconfirmed) is [_, ..] open)
+            yield return $"Not shown to qualify: {open}";
+        string[] breaking =
+            [.. ReadoutLeads.Leaders(result, decision).Where(set => LimitText.RarelyBroken(result, set).Any())];
+        if (breaking is not []) yield return $"Some runs break a limit with {names.Sets(breaking)}.";
+
+        string Reasons(Func<SetPlace, bool> isListed) => string.Join("; ", decision.Ranking
+            .Where(one => isListed(one.Place) && (one.Place > SetPlace.BreaksLimit || !range.Tells(one.Set)))
+            .GroupBy(one => WhyExcluded(result, one), one => one.Set)
+            .Select(same => $"{(same.Count() == result.Sets.Count ? "every set" : names.Sets(same))} ({same.Key})"));
+    }
+
+    private static string WhyExcluded(ScenarioResult result, PlacedSet set)
+    {
+        if (set.Place is SetPlace.SealsIncorrectly) return "incorrect seals";
+        if (set.Place is SetPlace.Halts) return set.HarmKinds.Contains(Harm.Halt) ? "halt" : "halt, fork or violation";
+        if (LimitText.Of(result, set.Set).FirstOrDefault() is not { } limit) return "limits";
+        return $"limit on {result.Labelled(limit.Metric).Called}{MetricFormatter.Under(limit.Condition, result)}";
     }
 }

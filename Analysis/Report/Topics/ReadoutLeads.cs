@@ -33,7 +33,7 @@ internal static class ReadoutLeads
             : Leaders(result, decision);
 
     public static bool IsOfDivergence(string metric) =>
-        ExposureText.CountsDivergence(metric) || Tally.Of(metric) is { Code: null };
+        CountsDivergence(metric) || Tally.Of(metric) is { Code: null };
 
     /// <summary>Those in diverged runs, and then the decision's in the order of <c>decides</c>.</summary>
     public static IEnumerable<MetricLead> Of(ScenarioResult result, Decision? decision)
@@ -83,4 +83,42 @@ internal static class ReadoutLeads
             PrintedRates.ArmOf(result, set, condition)?.RunsWithDivergence is { } runs ? runs.Events + runs.Censored
                 : int.MaxValue;
     }
+
+    /// <summary>The sets that the report's conclusion names as better or best.</summary>
+    public static string[] Recommended(ScenarioResult result, Decision decision) =>
+    [
+        .. (Improvement(result, decision) is { } gain ? decision.Winners.Prepend(gain.Set) : decision.Winners)
+            .Distinct(),
+    ];
+
+    /// <summary>
+    /// Finds the best eligible set that beats the baseline, and returns its largest gain; null without such a set.
+    /// </summary>
+    public static Contrast? Improvement(ScenarioResult result, Decision decision) =>
+        Improvers(result, decision) is [var best, ..]
+            ? result.Verdicts.Where(one => (one.Set, one.Reference) == (best, result.Sets[0]) && one.IsGain)
+                .MaxBy(one => (result.IsOfCruiseControl && CruiseMetrics.Leads(one), one.Size))
+            : null;
+
+    /// <summary>The best-ranked eligible sets that beat the baseline.</summary>
+    private static string[] Improvers(ScenarioResult result, Decision decision) =>
+    [
+        .. decision.Ranking.Where(set => set.IsEligible && decision.Beats(set.Set, result.Sets[0]))
+            .GroupBy(set => set.Place, set => set.Set).Take(1).SelectMany(sets => sets),
+    ];
+
+    public static bool CountsDivergence(string metric) => MetricCatalogue.Named(metric) == WindowMetrics.Diverged
+        || ExposureMetrics.IsCount(metric) || RateMetrics.Find(metric) is { Role: Role.Execution };
+
+    /// <summary>The set that a search recommends, possibly the baseline; null for none.</summary>
+    public static string? RecommendedByTune(ScenarioResult result) => result.Tune?.Overall switch
+    {
+        { Advice: TuneAdvice.Keep } => result.Tune.Today,
+        { Advice: TuneAdvice.Change, Set: { } set } when MissOf(result, set) is null && result.MayBeBest(set) => set,
+        _ => null,
+    };
+
+    /// <summary>The first expectation that a set misses; null for none.</summary>
+    public static ResultProblem? MissOf(ScenarioResult result, string set) =>
+        result.Problems.FirstOrDefault(problem => problem.Kind is ProblemKind.ExpectationMissed && problem.Set == set);
 }

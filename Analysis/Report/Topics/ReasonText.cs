@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Report;
 internal static class ReasonText
 {
     public static Claims? Describe(ScenarioResult result) =>
-        OutcomeAnswer.Applies(result) ? null : new(Topic.Reason)
+        AnswerForm.IsOfOutcomes(result) ? null : new(Topic.Reason)
         {
             Details = [(ReadoutLeads.IsAboutDivergence(result) ? WhyNodesDiverged(result) : null)
                 ?? WhyOneRecoversSooner(result)],

@@ -1,6 +1,6 @@
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RobustnessText;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
 
@@ -43,8 +43,8 @@ internal static class RobustnessStatement
                     robustness.Unbeaten.All(result.MayBeBest)),
             Favoured = robustness.Robust,
             Provisos = [DecisionText.DefaultMetric(result)],
-            Details = losers.Select(set => Say($"{set} {Losses(robustness, set, hasValues: false)}.")),
-            Explanations = [assumed, .. losers.Select(set => Say($"{set} {Losses(robustness, set)}."))],
+            Details = losers.Select(set => Say($"{set} {CountLosses(robustness, set, hasValues: false)}.")),
+            Explanations = [assumed, .. losers.Select(set => Say($"{set} {CountLosses(robustness, set)}."))],
         };
     }
 
@@ -93,15 +93,6 @@ internal static class RobustnessStatement
 
         string unbeaten = $"{(sets.Count == 1 ? "is" : "are")} unbeaten in all {cases}.";
         return $"No winner: {names} {unbeaten}";
-    }
-
-    /// <summary>Describes a set's losses: <c>loses in 2 of 4 cases: it breaks a limit under offline</c>.</summary>
-    public static Prose Losses(RobustnessResult robustness, string set, bool hasValues = true)
-    {
-        (RobustnessCase Case, SetLoss Loss)[] all = [.. robustness.LossesOf(set)];
-        return Invariant($"loses in {robustness.LostBy(set)} of {Count(robustness.DistinctCases, "case")}: it ")
-            + $"{Loss(all[0].Loss)} {Where(all[0].Case)}" + (!hasValues || all[0].Loss.BeatenBy is not { } gain ? ""
-                : Say($" ({ContrastText.Called(gain)} {ContrastText.Values(gain.Reversed)})"));
     }
 
     /// <summary>
@@ -154,13 +145,4 @@ internal static class RobustnessStatement
                 : Say($"{amounts.Called} is {(worst.Estimate is { } value ? amounts.Text(value) : "not measured")}"));
         return $"{start}, " + $"{Where(robustness.Cases.First(one => one.Name == worst.Case))}.";
     }
-
-    private static string Loss(SetLoss loss) => loss.BeatenBy is { } gain ? $"is beaten by {gain.Set}"
-        : loss.Place is SetPlace.Halts ? "halts"
-        : loss.Place is SetPlace.SealsIncorrectly ? "seals more incorrect results"
-        : "breaks a limit";
-
-    private static string Where(RobustnessCase one) => one.Condition is not JudgedThere.Calm ? $"under {one.Name}"
-        : one.Variant is null ? "in the base case"
-        : $"with {one.Variant}";
 }

@@ -1,13 +1,17 @@
-using System.IO;
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
+using static FlowSim.Analysis.Report.Prose;
+using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
 /// <summary>The sentences of a sensitivity analysis.</summary>
 public static partial class SensitivityText
 {
+    private const int MostNamed = 3;
+
     /// <summary>A line for every verdict that a model variant reverses or may reverse.</summary>
     public static IEnumerable<string> Turns(string scenario, IEnumerable<VariedAnswer> answers) =>
         answers.Where(answer => answer.IsReversed)
@@ -15,44 +19,55 @@ public static partial class SensitivityText
 
     /// <summary>Says how a challenge changes a verdict, also if it does not reach every set.</summary>
     internal static Prose Change(string scenario, SensitivityAnswer answer) => $"{scenario}: "
-        + (SensitivityStatement.Reversal(answer)
+        + (Reversal(answer)
             ?? $"for {answer.Set}, it changes under a challenge, perhaps only because a set overrides it.");
 
     /// <summary>A value, with a plus sign if it is a positive difference.</summary>
     public static string Number(VariedAnswer answer, Estimate figure) => answer.Format(figure);
-}
 
-/// <summary>A CSV file with a row per metric, set and model variant.</summary>
-public static class SensitivityCsv
-{
-    public static readonly IReadOnlyList<Column<(string Scenario, VariedQuestion Asked, AnswerThere There)>> Columns =
-    [
-        new("scenario", "The scenario.", row => row.Scenario),
-        new("metric", "The metric.", row => row.Asked.Metric.Name),
-        new("unit", "Its unit.", row => row.Asked.Metric.Unit),
-        new("set", "The parameter set.", row => row.Asked.Set),
-        new("baseline", "The set that it is compared with; empty if there is one set only.",
-            row => row.Asked.Baseline),
-        new("assumption", "The assumption that this model variant changes.", row => row.There.Assumption),
-        new("instead", "What it assumes instead.", row => row.There.Instead),
-        new("n", "Seeds.", row => row.There.Figure?.N ?? 0),
-        new("answer", "The median of set minus baseline, paired by seed; for a single set, its median.",
-            row => row.There.Figure?.Value),
-        new("low", "Lower end of its 90% confidence interval. " + CompareCsv.CountCaveat,
-            row => row.There.Figure?.Low),
-        new("high", "Upper end.", row => row.There.Figure?.High),
-        new("verdict", "The verdict.", row => row.There.Claim is null ? null : CompareTable.Name(row.There)),
-        new("moved", "The median shift of the answer from the assumed model, paired by seed.",
-            row => row.There.Moved?.Value),
-        new("moved-low", "Lower end of its confidence interval.", row => row.There.Moved?.Low),
-        new("moved-high", "Upper end.", row => row.There.Moved?.High),
-    ];
+    /// <summary>Names the variants that reverse, or may reverse, a verdict; null for none.</summary>
+    internal static Prose? Reversal(SensitivityAnswer answer)
+    {
+        VariantEffect[] reversed = [.. answer.Variants.Where(one => one.Reverses)];
+        VariantEffect[] open = [.. answer.Variants.Where(one => one.MayReverse)];
+        return reversed.Length + open.Length == 0 ? null
+            : $"{answer.Set} is {Relation(answer.Assumed)} {answer.Reference} in {Called(answer)} as assumed"
+                + (reversed.Length == 0 ? ""
+                    : Say($", but {Named(reversed, one => $"{Verdict(one)} with {one.Name}")}"))
+                + (open.Length == 0 ? ""
+                    : Say($"; that may reverse with {Named(open, one => Say($"{one.Name} ({SoFar(answer, one)})"))}"));
+    }
 
-    public static void Write(TextWriter text, SensitivityStudy study) => CsvFormat.WriteQualified(
-        text, Columns, released: null,
-        from answer in study.Answers
-        from world in answer.Others.Prepend(answer.Assumed)
-        select (study.Scenario, Asked: answer.Question, There: world),
-        row => new Estimated(row.Asked.Set, null, row.There.Figure?.Bound, row.Asked.Metric),
-        row => row.There.Moved?.Bound);
+    internal static string Called(SensitivityAnswer answer) => MetricCatalogue.Named(answer.Metric).Called;
+
+    internal static MetricFormatter AmountsOf(SensitivityAnswer answer) => new(answer.Metric,
+        answer.Variants.Append(answer.Assumed).Select(one => one.Estimate?.Value), answer.Margin);
+
+    private static Prose SoFar(SensitivityAnswer answer, VariantEffect variant)
+    {
+        if (variant is not { Estimate: { } typical, MeanDifference: { } mean }) return Verdict(variant);
+        MetricFormatter amounts = AmountsOf(answer);
+        return typical.Value * mean < 0
+            ? Say($"median {amounts.Cell(typical, isSigned: true)} but mean {amounts.Number(mean, isSigned: true)}")
+            : Say($"{amounts.Cell(typical, isSigned: true)}, not significant");
+    }
+
+    internal static string Relation(Claim verdict) => Ordering.NameOf(verdict) + Preposition(verdict);
+
+    internal static string Relation(VariantEffect variant) => Verdict(variant) + Preposition(variant.Verdict);
+
+    private static string Preposition(Claim? verdict) =>
+        verdict is Claim.Equivalent or Claim.Identical ? " to" : " than";
+
+    internal static string Verdict(VariantEffect variant) => variant.Verdict switch
+    {
+        _ when variant.IsUntested => ContrastText.NotTested,
+        Claim.Differs => variant.Estimate?.Value > 0 ? "higher" : "lower",
+        Claim.Undecided => "inconclusive",
+        Claim.Incomplete => "censored",
+        var plain => Judgement.NameOf(plain ?? Claim.NotMeasured),
+    };
+
+    internal static Prose Named<T>(T[] all, Func<T, Prose> name) => Prose.Join(", ", all.Take(MostNamed).Select(name))
+        + (all.Length > MostNamed ? Invariant($" and {all.Length - MostNamed} more") : "");
 }

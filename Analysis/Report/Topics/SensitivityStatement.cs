@@ -1,8 +1,8 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.SensitivityText;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
 
@@ -11,8 +11,6 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The summary that <c>flowsim sensitivity</c> prints.</summary>
 internal static class SensitivityStatement
 {
-    private const int MostNamed = 3;
-
     public static Claims Of(ScenarioResult result, ScenarioResult marked)
     {
         SensitivityResult sensitivity = result.Sensitivity!.Without(result.Unchanged);
@@ -99,21 +97,8 @@ internal static class SensitivityStatement
             return $"{answer.Set} vs {answer.Reference} is {Verdict(answer.Assumed)} in {metric}{end}";
         if (answer.Variants.All(one => one.IsDecided)) return $"{claim} under every tested model variant{end}";
         if (answer.Variants.FirstOrDefault(one => one.IsUntested) is { } left)
-            return $"{claim} as assumed; {left.Name} is {OverrideText.NotTested}{end}";
+            return $"{claim} as assumed; {left.Name} is {ContrastText.NotTested}{end}";
         return $"{claim}; no model variant is shown to reverse that{end}";
-    }
-
-    /// <summary>Names the variants that reverse, or may reverse, a verdict; null for none.</summary>
-    public static Prose? Reversal(SensitivityAnswer answer)
-    {
-        VariantEffect[] reversed = [.. answer.Variants.Where(one => one.Reverses)];
-        VariantEffect[] open = [.. answer.Variants.Where(one => one.MayReverse)];
-        return reversed.Length + open.Length == 0 ? null
-            : $"{answer.Set} is {Relation(answer.Assumed)} {answer.Reference} in {Called(answer)} as assumed"
-                + (reversed.Length == 0 ? ""
-                    : Say($", but {Named(reversed, one => $"{Verdict(one)} with {one.Name}")}"))
-                + (open.Length == 0 ? ""
-                    : Say($"; that may reverse with {Named(open, one => Say($"{one.Name} ({SoFar(answer, one)})"))}"));
     }
 
     /// <summary>A row per model variant, the most influential assumption first.</summary>
@@ -181,13 +166,8 @@ internal static class SensitivityStatement
             + $"{Named(others, one => $"{Joined(one.Winners, "and")} with {one.Variant}")}.";
     }
 
-    private static string Called(SensitivityAnswer answer) => MetricCatalogue.Named(answer.Metric).Called;
-
     private static string Subject(VariantEffect variant) =>
         variant.Assumption is VariedAnswer.Together ? "several assumptions together" : variant.Assumption;
-
-    public static MetricFormatter AmountsOf(SensitivityAnswer answer) => new(answer.Metric,
-        answer.Variants.Append(answer.Assumed).Select(one => one.Estimate?.Value), answer.Margin);
 
     /// <summary>The range of estimates over one assumption's variants; over all variants if it is null.</summary>
     public static Prose Range(SensitivityAnswer answer, string? assumption)
@@ -197,32 +177,4 @@ internal static class SensitivityStatement
             .Append(answer.Assumed).Select(one => one.Estimate).OfType<IntervalEstimate>().OrderBy(one => one.Value)];
         return $"{AmountsOf(answer).Text(values[0])} to {AmountsOf(answer).Text(values[^1])}";
     }
-
-    private static Prose SoFar(SensitivityAnswer answer, VariantEffect variant)
-    {
-        if (variant is not { Estimate: { } typical, MeanDifference: { } mean }) return Verdict(variant);
-        MetricFormatter amounts = AmountsOf(answer);
-        return typical.Value * mean < 0
-            ? Say($"median {amounts.Cell(typical, isSigned: true)} but mean {amounts.Number(mean, isSigned: true)}")
-            : Say($"{amounts.Cell(typical, isSigned: true)}, not significant");
-    }
-
-    public static string Relation(Claim verdict) => Ordering.NameOf(verdict) + Preposition(verdict);
-
-    private static string Relation(VariantEffect variant) => Verdict(variant) + Preposition(variant.Verdict);
-
-    private static string Preposition(Claim? verdict) =>
-        verdict is Claim.Equivalent or Claim.Identical ? " to" : " than";
-
-    public static string Verdict(VariantEffect variant) => variant.Verdict switch
-    {
-        _ when variant.IsUntested => OverrideText.NotTested,
-        Claim.Differs => variant.Estimate?.Value > 0 ? "higher" : "lower",
-        Claim.Undecided => "inconclusive",
-        Claim.Incomplete => "censored",
-        var plain => Judgement.NameOf(plain ?? Claim.NotMeasured),
-    };
-
-    private static Prose Named<T>(T[] all, Func<T, Prose> name) => Prose.Join(", ", all.Take(MostNamed).Select(name))
-        + (all.Length > MostNamed ? Invariant($" and {all.Length - MostNamed} more") : "");
 }

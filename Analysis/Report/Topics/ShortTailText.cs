@@ -24,14 +24,6 @@ internal static class ShortTailText
         return $"The runs of {Strings.Capped(sets.Distinct(), "and")} are too short for a latency's high quantiles.";
     }
 
-    /// <summary>What Next says; null if the runs are long enough for Results and the limits.</summary>
-    public static string? Advice(ScenarioResult result)
-    {
-        if (All(result) is []) return null;
-        if (NeededSeconds(result) is null) return "some runs stalled, so longer runs will show longer waits";
-        return $"write {NeededDuration.Of(result)} in the scenario";
-    }
-
     /// <summary>In simulated time; null if the runs are long enough, or some stalled.</summary>
     public static double? NeededSeconds(ScenarioResult result)
     {
@@ -39,7 +31,7 @@ internal static class ShortTailText
         return needs.Contains(null) ? null : needs.Max();
     }
 
-    private static ShortTail[] All(ScenarioResult result)
+    public static ShortTail[] All(ScenarioResult result)
     {
         IEnumerable<EstimateKey> limited = result.Bounds.Where(bound => bound.Cause is UnknownCause.ShortTail)
             .Select(bound => new EstimateKey(bound.Metric, bound.Set, bound.Condition));

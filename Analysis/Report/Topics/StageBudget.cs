@@ -8,6 +8,9 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Says where the time to seal goes under one condition, for the answer, its table and its charts.</summary>
 internal sealed class StageBudget
 {
+    /// <summary>The data file that has the budgets of all sets.</summary>
+    public const string TableName = "latency-stages";
+
     private const string Caution = "Only means add up. A stage is not a saving: if it shrinks, a later wait may grow.";
 
     public static readonly Notation Seconds = Notation.WithDecimals(2, " s");
@@ -115,7 +118,7 @@ internal sealed class StageBudget
         yield return Caution;
         if (result.TimeCompression is not null)
             yield return "The stages are in simulated seconds, in which pauses are shorter and more frequent.";
-        if (shown < all.Length) yield return $"{LatencyStagesCsv.File} has {Count(all.Length - shown, "more set")}.";
+        if (shown < all.Length) yield return $"{TableName}.csv has {Count(all.Length - shown, "more set")}.";
     }
 
     /// <summary>Maps, grids and searches have too many sets, so only their data files have the budgets.</summary>
@@ -128,7 +131,7 @@ internal sealed class StageBudget
     {
         if (budgets is []) return [];
         Contrast? basis = result.Decision is not { } decision ? null
-            : DecisionText.Improvement(result, decision) ?? decision.Gains.Concat(decision.Costs).FirstOrDefault();
+            : ReadoutLeads.Improvement(result, decision) ?? decision.Gains.Concat(decision.Costs).FirstOrDefault();
         string?[] candidates = [subject, basis?.Set, basis?.Reference, result.Decision?.Leader, result.Sets[^1]];
         string other = candidates.OfType<string>().FirstOrDefault(set => set != result.Sets[0], result.Sets[0]);
         return

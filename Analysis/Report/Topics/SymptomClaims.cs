@@ -23,7 +23,7 @@ internal static class SymptomClaims
 
             // A leader's count alone would hide that its rival has more.
             bool isOfAll = favoured.Count == 0 || sets.Length == result.Sets.Count
-                || (one.Occurrences.Count < FindingText.MostNamed
+                || (one.Occurrences.Count < Strings.MostNamedSets
                     && sets.Intersect(favoured).Any());
             Occurrence[] own = [.. one.Occurrences.Where(found => !found.IsTrendOnly
                 && (isOfAll || favoured.Contains(found.Scope.Set)))];

@@ -11,8 +11,6 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The summary of a parameter search, led by the parameter values.</summary>
 internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 {
-    private const string Release = "needs a flow-go release";
-
     public Claims Of()
     {
         Claims claims = new(Topic.Study)
@@ -38,10 +36,11 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         };
         if (result.HasUntestedSet) return claims;
 
+        string? advised = tune.Overall.Set ?? ReadoutLeads.RecommendedByTune(result);
         return claims with
         {
             Conclusion = Answer(),
-            Favoured = [.. new[] { tune.Overall.Set ?? Recommended, Stopgap }.OfType<string>()],
+            Favoured = [.. new[] { advised, Stopgap }.OfType<string>()],
             Details = Details(),
             Provisos = [DecisionText.DefaultMetric(result)],
             Minor =
@@ -63,32 +62,13 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     /// <summary>The set that is advised until a release; null for none.</summary>
     private string? Stopgap => NamesFlagsOnly && tune.FlagsOnly is { } flags && !KeepsFlags(flags) ? flags.Set : null;
 
-    /// <summary>The recommended set, possibly the baseline; null for none.</summary>
-    public string? Recommended => tune.Overall switch
-    {
-        { Advice: TuneAdvice.Keep } => tune.Today,
-        { Advice: TuneAdvice.Change, Set: { } set } when Missed(tune.Find(set)) is null && result.MayBeBest(set) =>
-            set,
-        _ => null,
-    };
-
     /// <summary>The drawback that the conclusion tells; null for none.</summary>
     public Drawback? Warned => tune.Overall is { Advice: TuneAdvice.Change or TuneAdvice.NoSingleWinner, Set: { } set }
-        && Missed(tune.Find(set)) is null ? Serious(set) : null;
+        && ReadoutLeads.MissOf(result, set) is null ? Serious(set) : null;
 
     /// <summary>The chosen sets, without flags that the summary advises against.</summary>
     private IEnumerable<ProposedSet> Advised =>
         tune.Chosen.Where(one => one.Set == tune.Overall.Set || !KeepsFlags(tune.FlagsOnly!));
-
-    /// <inheritdoc cref="Recommended"/>
-    public static string? RecommendedIn(ScenarioResult result) =>
-        result.Tune is { } search ? new TuneText(result, search).Recommended : null;
-
-    /// <summary>Lists the changed parameters: <c>KI 0.06 (now 0.6; needs a flow-go release)</c>.</summary>
-    public static string Changes(ProposedSet set) =>
-        set.Changes.Count == 0 || set.HasOtherChanges ? Named(set)
-        : string.Join(", ", set.Changes.Select((one, i) => $"{one.Name} {one.Value} (now {one.Today}"
-            + (set.NeedsRelease && i == set.Changes.Count - 1 ? $"; {Release})" : ")")));
 
     /// <summary>A row per changed parameter, a column per set; nothing without changes.</summary>
     public IEnumerable<SummaryTable> Values()
@@ -111,8 +91,6 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         ], []);
     }
 
-    private static string Named(ProposedSet set) => $"the set {set.Set}{(set.NeedsRelease ? $" ({Release})" : "")}";
-
     private Prose Answer()
     {
         TuneChoice choice = tune.Overall;
@@ -128,7 +106,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         }
 
         ProposedSet set = tune.Find(choice.Set);
-        if (choice.Advice is TuneAdvice.Change or TuneAdvice.NoSingleWinner && Missed(set) is { } missed)
+        if (choice.Advice is TuneAdvice.Change or TuneAdvice.NoSingleWinner
+            && ReadoutLeads.MissOf(result, set.Set) is { } missed)
         {
             return $"Not recommended yet: the leading set, {set.Set}, misses the expectation on {missed.Metric} "
                 + Invariant($"in {missed.Runs} of {Count(missed.OfRuns, "run")}.");
@@ -136,7 +115,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 
         Prose warning = Warning();
         string advice = result.MayBeBest(set.Set) ? "Recommended: " : "Leading, despite its problems: ";
-        return (choice.Advice is TuneAdvice.Change ? advice : "") + Sentence(choice, Changes(set)) + warning;
+        return (choice.Advice is TuneAdvice.Change ? advice : "")
+            + Sentence(choice, SetDescriptions.ListChanges(set)) + warning;
     }
 
     /// <summary>The advice on a set.</summary>
@@ -169,9 +149,6 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     }
 
     private Prose ValueOf(Contrast aim, string set) => new ResultCells(result).Words(aim.Metric, set, aim.Condition);
-
-    private ResultProblem? Missed(ProposedSet set) => result.Problems.FirstOrDefault(problem =>
-        problem.Kind is ProblemKind.ExpectationMissed && problem.Set == set.Set);
 
     /// <summary>A search has no row on seeds, so the sentence has that advice too.</summary>
     private string WhyOpen(TuneChoice choice)
@@ -235,7 +212,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         { Set: null } => $"{WhyOpen(choice)}.",
         _ when KeepsFlags(choice) =>
             Say($"keep today's flags. {Sentence(choice, choice.Set + SymptomText.Beside(result, choice.Set))}"),
-        _ => Sentence(choice, Changes(tune.Find(choice.Set)) + SymptomText.Beside(result, choice.Set)),
+        _ => Sentence(choice,
+            SetDescriptions.ListChanges(tune.Find(choice.Set)) + SymptomText.Beside(result, choice.Set)),
     };
 
     private bool KeepsFlags(TuneChoice choice) => choice.Advice is TuneAdvice.TradeOff or TuneAdvice.Inconclusive
@@ -267,7 +245,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
                 : $"{set.Set} is not yet separated from {Joined(ties, "or")}.";
         }
 
-        if (choice.Advice is TuneAdvice.Change && Missed(set) is null && set.Flags is { } flags)
+        if (choice.Advice is TuneAdvice.Change && ReadoutLeads.MissOf(result, set.Set) is null
+            && set.Flags is { } flags)
             yield return $"Flags: {flags}";
         if (set.NeedsRelease && set.Changes.Any(one => one.IsFlag))
             yield return $"Do not set the flags of {set.Set} before the release: they were confirmed only with it.";
@@ -286,7 +265,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         }
 
         if (set.Variants is { Unbeaten.Count: 0 } variants)
-            yield return $"Drawback of {set.Set}: it {RobustnessStatement.Losses(variants, set.Set)}.";
+            yield return $"Drawback of {set.Set}: it {RobustnessText.CountLosses(variants, set.Set)}.";
     }
 
     private IEnumerable<string> Checks(ProposedSet set)

@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Result;
-using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
@@ -10,7 +9,8 @@ internal static class UnchangedText
     /// <summary>The conclusion if no set differed, and the model variants that the finding leaves out.</summary>
     public static Claims Of(ScenarioResult result)
     {
-        string[] builtIn = [.. result.Unchanged.Inputs.Where(one => !IsFinding(result, one)).Select(one => one.Name)];
+        string[] builtIn =
+            [.. result.Unchanged.Inputs.Where(one => !NoEffectFindings.IsFinding(result, one)).Select(one => one.Name)];
         return new Claims(Topic.Unchanged)
         {
             Conclusion = Answer(result),
@@ -29,62 +29,6 @@ internal static class UnchangedText
     public static string[] Tested(ScenarioResult result) => result.Unchanged.NoSetDiffers ? []
         : [.. result.Challenges.Except(result.Unchanged.IdleVariants)];
 
-    public static IEnumerable<Occurrence> Findings(ScenarioResult result) =>
-        from one in result.Unchanged.Inputs
-        where IsFinding(result, one)
-        let scope = one.Kind switch
-        {
-            VariedKind.Set => new FindingScope(one.Name),
-            VariedKind.Variant or VariedKind.BuiltInVariant => new FindingScope(Condition: one.Name),
-            _ => new FindingScope(),
-        }
-        select new Occurrence(scope, new FindingEvidence
-        {
-            Cause = one.CannotApply ? "cannot-apply" : "did-not-arise",
-            Value = one.CannotApply ? null : Missed.Share(one.Seeds),
-        })
-        { Unchanged = one };
-
-    /// <summary>The sentences on idle keys, and then those on unchanged runs.</summary>
-    public static Prose Say(FindingText text)
-    {
-        ILookup<bool, Occurrence> isKey = text.All.ToLookup(one => one.Unchanged is null);
-        IReadOnlyList<IdleKey> told = isKey[true].Any() ? text.Result.IdleKeys : [];
-        IEnumerable<Prose> runs =
-            from one in isKey[false].Select(found => found.Unchanged!)
-            where !IsExplained(one, told)
-            group one by (IsVariant(one), one.CannotApply, Reason: Reason(one, text.Result)) into same
-            select same.Key.Reason is { } reason ? $"No run changed with {Names([.. same])}, as {reason}."
-                : Sentence([.. same]);
-        return Prose.Join(" ", isKey[true].Select(one => one.Detail!).Concat(runs));
-    }
-
-    /// <summary>Why an input that applies changed no run; null if that is not known.</summary>
-    private static string? Reason(UnchangedInput one, ScenarioResult result)
-    {
-        if (IsTooLate(one, result)) return "the runs ended before the fault";
-        if (one is not { Kind: VariedKind.Set, Reference: { } reference }) return null;
-        var differing = result.LevelsOf(one.Name).Zip(result.LevelsOf(reference))
-            .Where(pair => pair.First.Text != pair.Second.Text).ToArray();
-        if (differing is not [({ Shown.Nodes: { } nodes }, var other)] || nodes != other.Shown.Nodes) return null;
-        return $"the shares round down to the same {nodes.Text()}";
-    }
-
-    /// <summary>Whether the sentences on idle keys already say why something changed no run.</summary>
-    private static bool IsExplained(UnchangedInput one, IReadOnlyList<IdleKey> told) => one.CannotApply
-        && (IsVariant(one) ? told.Any(key => key.Variants.Contains(one.Name))
-            : one.Keys.Count > 0 && one.Keys.All(path => told.Any(key => key.Covers(path))));
-
-    /// <summary>Whether a condition's fault began in no run. A longer run helps then, and more seeds do not.</summary>
-    private static bool IsTooLate(UnchangedInput one, ScenarioResult result) => IsVariant(one)
-        && result.Problems.Any(problem => problem.Kind is ProblemKind.FaultNotReached && problem.Runs == problem.OfRuns
-            && one.Name == problem.Condition);
-
-    private static bool IsVariant(UnchangedInput one) => one.Kind is VariedKind.Variant or VariedKind.BuiltInVariant;
-
-    private static bool IsFinding(ScenarioResult result, UnchangedInput one) =>
-        one.Kind is not VariedKind.BuiltInVariant || result.Unchanged.NoVariantDiffers;
-
     private static string? Answer(ScenarioResult result)
     {
         if (!result.Unchanged.NoSetDiffers) return null;
@@ -94,42 +38,12 @@ internal static class UnchangedText
             StudyKind.Tune => "sets that the search tried",
             _ => "sets",
         };
-        if (result.Unchanged.Inputs.Select(one => Reason(one, result)).Distinct().ToArray() is [{ } reason])
+        if (result.Unchanged.Inputs.Select(one => NoEffectFindings.Reason(one, result)).Distinct().ToArray()
+            is [{ } reason])
             return $"Nothing was compared, as {reason}.";
         return result.Unchanged.NoSetCanDiffer
             ? $"Nothing was compared: all {sets} have the same runs, as their differences cannot apply here."
             : $"All {sets} have the same runs in {Count(result.Seeds, "seed")}: no situation arose in which their "
                 + "differences matter.";
-    }
-
-    private static Prose Sentence(UnchangedInput[] same)
-    {
-        bool isOne = same.Length == 1;
-        string[] keys = [.. same.SelectMany(one => one.Keys).Distinct()];
-        string? named = keys is [] ? null : OverrideText.Named(keys.Select(key => $"'{key}'"));
-        string start = $"No run changed with {Names(same)}";
-        if (same[0].CannotApply)
-        {
-            return named is not null ? $"{start}, as {named} cannot apply here."
-                : $"{start}, as nothing that {(isOne ? "it varies" : "they vary")} applies here.";
-        }
-
-        int seeds = same.Min(one => one.Seeds);
-        bool isPlural = named is null ? !isOne : keys.Length > 1;
-        return Prose.Say($"{start}: in {Count(seeds, "seed")}, no situation arose in which "
-            + $"{named ?? (isOne ? "it" : "they")} "
-            + $"{(isPlural ? "matter" : "matters")}. One may in up to "
-            + $"{MetricFormatter.Percent(Missed.Share(seeds))} of runs; ")
-            + "add seeds, or provoke it.";
-    }
-
-    private static string Names(UnchangedInput[] same)
-    {
-        if (IsVariant(same[0])) return OverrideText.Named(same.Select(one => $"'{one.Name}'"));
-        return same.DistinctBy(one => one.Reference).Count() == 1
-            ? OverrideText.Named(same.Select(one => one.Name)) + Versus(same[0])
-            : OverrideText.Named(same.Select(one => one.Name + Versus(one)));
-
-        static string Versus(UnchangedInput one) => one.Reference is null ? "" : $" vs {one.Reference}";
     }
 }

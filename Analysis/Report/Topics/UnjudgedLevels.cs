@@ -43,7 +43,7 @@ internal sealed class UnjudgedLevels(ScenarioResult result)
         }
 
         bool isOpen = result.Limits.Any(one => one.State is LimitState.Unconfirmed);
-        if (Troubled.Count > 0 || isOpen || OutcomeAnswer.Applies(result)) return null;
+        if (Troubled.Count > 0 || isOpen || AnswerForm.IsOfOutcomes(result)) return null;
         return $"No level had a problem {InSimulatedTime()}.";
     }
 

@@ -8,7 +8,7 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
 {
     private const string Indent = "  ";
 
-    private readonly int width = StatementWriter.WidthFor(columns);
+    private readonly int width = TerminalLines.WidthFor(columns);
 
     public void Write(AnswerParts answer)
     {
@@ -57,7 +57,7 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
 
     /// <summary>A fact that needs a second line continues further in than any item begins.</summary>
     private void Fact(string line, Tone tone, string margin = "") =>
-        StatementWriter.WriteLine(text, margin + Indent + line, tone, width, margin + Indent + Indent + Indent);
+        TerminalLines.WriteLine(text, margin + Indent + line, tone, width, margin + Indent + Indent + Indent);
 
     private void Table(string name, KeyTable? table)
     {
@@ -66,7 +66,7 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
         BlockWriter.Write(text, table.Blocks, width);
         new KeyTableWriter(table, columns ?? width).Write(text);
         foreach (string line in table.Sentences.Concat(table.Notes))
-            StatementWriter.WriteLine(text, Indent + line, Tone.Plain, width, Indent + Indent);
+            TerminalLines.WriteLine(text, Indent + line, Tone.Plain, width, Indent + Indent);
     }
 
     private void Rows(TextWriter to, string name, IReadOnlyList<LabelledLine> rows, int room)
@@ -77,7 +77,7 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
         foreach ((string label, string words) in rows)
         {
             string indent = new(' ', margin + 2 * Indent.Length);
-            StatementWriter.WriteLine(to, Indent + label.PadRight(margin) + Indent + words, Tone.Plain, room, indent);
+            TerminalLines.WriteLine(to, Indent + label.PadRight(margin) + Indent + words, Tone.Plain, room, indent);
         }
     }
 
@@ -94,5 +94,5 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
     }
 
     private void Line(string line, Tone tone = Tone.Plain) =>
-        StatementWriter.WriteLine(text, line, tone, width, Indent);
+        TerminalLines.WriteLine(text, line, tone, width, Indent);
 }

@@ -58,10 +58,10 @@ internal sealed class BlockWriter
         IEnumerable<string> padded = columns.Select(column =>
             column.At is BlockRow.VerdictColumn ? cells[column.At] : cells[column.At].PadLeft(column.Width));
         text.Write((label is "" ? "" : RowIndent + label).PadRight(cellStart));
-        StatementWriter.Write(text, string.Join(Gap, padded).TrimEnd(), tone);
+        TerminalLines.Write(text, string.Join(Gap, padded).TrimEnd(), tone);
         text.Write("\n");
     }
 
     private void WriteProse(string line, string indent) =>
-        StatementWriter.WriteLine(text, line, Tone.Plain, width, indent);
+        TerminalLines.WriteLine(text, line, Tone.Plain, width, indent);
 }

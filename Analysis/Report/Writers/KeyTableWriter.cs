@@ -61,7 +61,7 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
             if (row.Group is not "" && row.Group != above?.Group) text.Write($"  {row.Group}\n");
             string[][] cells =
             [
-                [.. StatementWriter.Wrapped(Indent(row) + row.Label, first, Indent(row) + " ")],
+                [.. TerminalLines.Wrapped(Indent(row) + row.Label, first, Indent(row) + " ")],
                 .. columns.Select((one, at) => Lines(one.Cells[i], one.IsText, values[at])),
             ];
             WriteRow(text, widths, cells, [Tone.Plain, .. columns.Select(column => column.Cells[i].Tone)]);
@@ -80,7 +80,7 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
                 if (cell.ElementAtOrDefault(tones is null ? line - height + cell.Length : line) is [_, ..] words)
                 {
                     text.Write(new string(' ', Math.Max(Gap, spaces)));
-                    StatementWriter.Write(text, words, tones?[i] ?? Tone.Plain);
+                    TerminalLines.Write(text, words, tones?[i] ?? Tone.Plain);
                     spaces = -words.Length;
                 }
 
@@ -109,7 +109,7 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
 
     private static string[] Lines(KeyCell cell, bool isText, int room)
     {
-        if (isText) return [.. StatementWriter.Wrapped(cell.Text, room, "")];
+        if (isText) return [.. TerminalLines.Wrapped(cell.Text, room, "")];
         return cell.Text.Length <= room ? [cell.Text] : Parts(cell);
     }
 

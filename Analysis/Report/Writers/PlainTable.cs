@@ -29,7 +29,7 @@ internal static class PlainTable
         }
 
         if (table.Title.Length > 0)
-            text.Write(string.Join('\n', StatementWriter.Wrapped(table.Title, width, "  ")) + "\n");
+            text.Write(string.Join('\n', TerminalLines.Wrapped(table.Title, width, "  ")) + "\n");
         for (int first = 1, count; first < widths.Length; first += count)
         {
             count = 1;
@@ -41,7 +41,7 @@ internal static class PlainTable
             {
                 string start = string.Concat(before.Select(column => cells[column].PadRight(widths[column] + gap)));
                 text.Write(cells[last].Length == 0 ? start.TrimEnd() : start);
-                StatementWriter.Write(text, cells[last], last == widths.Length - 1 ? tone : Tone.Plain);
+                TerminalLines.Write(text, cells[last], last == widths.Length - 1 ? tone : Tone.Plain);
                 text.Write("\n");
             }
 
@@ -52,7 +52,7 @@ internal static class PlainTable
     /// <summary>Wraps a row's label over several lines, with the cells on the last.</summary>
     private static IEnumerable<string[]> WithWrappedLabel(string[] cells, int width)
     {
-        string[] label = [.. StatementWriter.Wrapped(cells[0], width, "    ")];
+        string[] label = [.. TerminalLines.Wrapped(cells[0], width, "    ")];
         return label.Select((part, i) =>
             (string[])[part, .. cells.Skip(1).Select(cell => i == label.Length - 1 ? cell : "")]);
     }

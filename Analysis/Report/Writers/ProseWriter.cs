@@ -55,7 +55,7 @@ internal sealed partial class ProseWriter(TextWriter terminal, int columns) : Te
         lock (gate)
         {
             Flush();
-            StatementWriter.Write(terminal, text, tone);
+            TerminalLines.Write(terminal, text, tone);
             isBegun = true;
         }
     }
@@ -77,7 +77,7 @@ internal sealed partial class ProseWriter(TextWriter terminal, int columns) : Te
         bool isKept = isBegun || line.Length <= columns || TableRow().IsMatch(line);
         pending.Clear();
         isBegun = false;
-        if (!isKept) line = string.Join('\n', StatementWriter.Wrapped(line, columns, Indent(line)));
+        if (!isKept) line = string.Join('\n', TerminalLines.Wrapped(line, columns, Indent(line)));
         terminal.Write(line + "\n");
     }
 

@@ -43,7 +43,7 @@ internal sealed class Screen(TextWriter terminal, int columns, int rows) : TextW
     void IToneWriter.Write(string text, Tone tone)
     {
         Filled.Add(text);
-        StatementWriter.Write(terminal, text, tone);
+        TerminalLines.Write(terminal, text, tone);
     }
 
     public override void Flush() => terminal.Flush();

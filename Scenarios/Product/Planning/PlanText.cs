@@ -83,7 +83,7 @@ public static class PlanText
     {
         if (sets.Length < 2) return;
         using StringWriter text = new();
-        int width = StatementWriter.WidthFor(ProseWriter.ColumnsOf(to)) - 2;
+        int width = TerminalLines.WidthFor(ProseWriter.ColumnsOf(to)) - 2;
         IEnumerable<string> names = sets.Select(set => set.Name);
         foreach (SummaryTable table in SetDescriptions.Differences(names, scenario.DifferingValues?.Value))
             PlainTable.Write(text, table, Math.Max(1, width));
@@ -112,7 +112,7 @@ public static class PlanText
     }
 
     private static string[] LargeOperators(IReadOnlyList<PlannedRun> runs) =>
-        LateSelection.Large(runs).ToArray() is [_, ..] sets ? [OperatorFindings.Sentences(sets)] : [];
+        LateSelection.Large(runs).ToArray() is [_, ..] sets ? [OperatorText.Sentences(sets)] : [];
 
     private static string NodesOf(Scenario scenario) => scenario.IsResized
         ? $"{scenario.Profile}, nodes by set"

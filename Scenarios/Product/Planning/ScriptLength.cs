@@ -65,7 +65,7 @@ internal static class ScriptLength
         SimTime needed = SimTime.Max(PlannedWindow.Of(sets).Until, sets.Max(PlannedWindow.EndOfRollouts));
         if (end >= needed) return null;
         return $"note: the runs end at {PlannedLength.Format(end)}, which may be too early to observe all steps of the "
-            + $"upgrade; remove 'duration', or write {NeededDuration.Key(needed.TotalSeconds)}";
+            + $"upgrade; remove 'duration', or write {PeriodText.DurationKey(needed.TotalSeconds)}";
     }
 
     private static SimTime RoundedUp(SimTime time) => SimTime.FromSeconds((long)Math.Ceiling(time.TotalSeconds));

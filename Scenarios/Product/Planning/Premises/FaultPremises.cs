@@ -114,7 +114,7 @@ internal static class FaultPremises
         WrittenFault.AtNodes nodes =>
             Clause(scenario, nodes.Who, nodes.Make(fault.During, Nobody).Effect.Wording.Description),
         WrittenFault.Link link => $"Messages{End(scenario, "from", link.From)}{End(scenario, "to", link.To)} "
-            + PlanChapters.Effect(link.Make(fault.During, Nobody, Nobody)),
+            + NetworkText.EffectOf(link.Make(fault.During, Nobody, Nobody)),
         WrittenFault.Partition partition => "The network is split between "
             + Words.List([.. partition.Sides.Select(side => side is null ? "the rest" : Phrase(scenario, side))]),
         _ => $"The fault '{fault.Written}' applies",
@@ -148,6 +148,6 @@ internal static class FaultPremises
             subject = $"{(isOne ? "node" : "nodes")} {subject}";
         }
 
-        return $"{MetricFormatter.Capitalized(subject)} {(isOne ? StoryWords.Singular(predicate) : predicate)}";
+        return $"{MetricFormatter.Capitalized(subject)} {(isOne ? Strings.Singular(predicate) : predicate)}";
     }
 }

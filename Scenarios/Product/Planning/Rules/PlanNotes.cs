@@ -35,8 +35,8 @@ public static class PlanNotes
 
     /// <summary>The finding on a scenario's keys without effect, for commands that have no result to report it.
     /// </summary>
-    internal static IEnumerable<string> Warnings(Scenario scenario) => IdleKeyFindings
-        .Sentences(scenario.IdleKeys?.Value ?? []).Select(text => $"warning: {text} [{IdleKeyFindings.Code}]");
+    internal static IEnumerable<string> Warnings(Scenario scenario) => IdleKeyText
+        .Sentences(scenario.IdleKeys?.Value ?? []).Select(text => $"warning: {text} [{IdleKeyText.Code}]");
 
     /// <summary>The notes on a scenario: each once, however many of its sets or cells it concerns.</summary>
     /// <param name="runs">The scenario's selected runs.</param>

@@ -59,5 +59,5 @@ public sealed class UplinkTests
     [TestCase(1_000_001, "1.1")]
     [TestCase(504_000, "0.51")]
     public void A_need_is_rounded_up(long rate, string megabits) =>
-        Assert.That(UplinkFindings.Need(rate).Text, Is.EqualTo($"nodes need at least {megabits} Mbit/s"));
+        Assert.That(NetworkText.UplinkNeed(rate).Text, Is.EqualTo($"nodes need at least {megabits} Mbit/s"));
 }

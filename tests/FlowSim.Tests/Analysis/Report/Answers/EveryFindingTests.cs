@@ -191,7 +191,7 @@ public sealed partial class EveryFindingTests
     private static ScenarioResult Upgrade(Measurement run, Func<DivergenceArm, DivergenceArm>? change = null)
     {
         DivergenceResult rates = MadeUpRuns.Result(run);
-        return ResultText.Frame(["a"]) with
+        return FindingCatalogue.Frame(["a"]) with
         {
             Scenario = "made-up",
             Seeds = 1,

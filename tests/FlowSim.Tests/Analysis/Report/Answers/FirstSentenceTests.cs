@@ -66,7 +66,7 @@ public sealed class FirstSentenceTests
     {
         Measurement[] runs = [MadeUpRuns.Run([]), MadeUpRuns.Run([], set: "b"),
             MadeUpRuns.Run([], seed: 2, set: "b") with { Values = [new MetricValue(SkippedActions.Count.Name, 1)] }];
-        ResultFinding found = ResultText.FindingsOf(ResultText.Frame(["a", "b"]) with
+        ResultFinding found = ResultText.FindingsOf(FindingCatalogue.Frame(["a", "b"]) with
         {
             Divergence = MadeUpRuns.Result(runs),
             Samples = [.. ScopedRuns.Of(runs, condition: null)],

@@ -86,9 +86,9 @@ public sealed class KeyTableTests
             """);
         PageAnswer answer = Shown(tiny);
         Assert.That(answer.AffectedBy("divergence"),
-            Is.EqualTo(["chunks-affected=3% base case: 2", $"chunks-affected=3% big ({OverrideText.NotTested}): 2"]));
+            Is.EqualTo(["chunks-affected=3% base case: 2", $"chunks-affected=3% big ({ContrastText.NotTested}): 2"]));
         Assert.That(answer.Results!.Rows.SelectMany(row => row.Cells).Select(cell => cell.Text),
-            Has.Member(OverrideText.NotTested));
+            Has.Member(ContrastText.NotTested));
     }
 
     [Test, Long]

@@ -34,7 +34,7 @@ public sealed class LastingHarmTests
             Is.EqualTo("incorrect seals 1/2, halts 1/2"));
     }
 
-    private static ScenarioResult ResultOf(params Measurement[] runs) => ResultText.Frame(["a"]) with
+    private static ScenarioResult ResultOf(params Measurement[] runs) => FindingCatalogue.Frame(["a"]) with
     {
         Runs = runs.Length,
         Divergence = Result(runs),

@@ -14,7 +14,8 @@ public sealed class PrintedFigureTests
     public void An_interval_has_the_unit_of_its_estimate(double mean, double low, double high, string cell)
     {
         IntervalEstimate stall = new(mean, Statistic.Mean, 15) { Low = low, High = high };
-        Assert.That(Figure.Of(WindowMetrics.FinalizationStall.Name, stall).Compact.Text, Is.EqualTo(cell));
+        Assert.That(MetricFormatter.FigureOf(WindowMetrics.FinalizationStall.Name, stall).Compact.Text,
+            Is.EqualTo(cell));
     }
 
     [TestCase(new[] { 360.0 }, new double[0], "6 min")]
@@ -45,7 +46,7 @@ public sealed class PrintedFigureTests
     public void A_label_replaces_a_set_in_a_limit_and_no_other_word()
     {
         SetLimit limit = new(new Limit(WindowMetrics.Halted, null, 0.1), Than: "halt", In: []);
-        ScenarioResult result = ResultText.Frame(["halt", "other"]) with
+        ScenarioResult result = FindingCatalogue.Frame(["halt", "other"]) with
         {
             Arms = [new StudyArm("halt", "today", "hcu")],
             Limits = [new LimitResult("other", "calm", "halted", limit.Text, LimitState.Broken) { Source = limit }],

@@ -96,7 +96,7 @@ public sealed class SlowerNetworkTests
     {
         ScenarioResult result = Run($"decides: [{P50}]", "sweep: { consensus-nodes: [5, 150] }");
         Assert.That(Shown(result), Is.EqualTo([P50, Runtime]));
-        Assert.That(result.Answer, Does.Contain(SlownessText.Sentence));
+        Assert.That(result.Answer, Does.Contain(NetworkText.SlowerIsNoGain));
     }
 
     [TestCase("persist: 80ms, target-view-time: 700ms", "other")]

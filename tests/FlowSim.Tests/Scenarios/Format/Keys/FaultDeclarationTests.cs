@@ -16,7 +16,7 @@ public sealed class FaultDeclarationTests
     {
         LinkFault[] all = [.. LinkFaults, new Undeclared(LinkFaults[0].Senders)];
         Assert.That(all.Select(fault => fault.Label), Is.Unique);
-        Assert.That(all.Where(fault => !fault.LosesAll).Select(PlanChapters.Effect), Is.Unique);
+        Assert.That(all.Where(fault => !fault.LosesAll).Select(NetworkText.EffectOf), Is.Unique);
     }
 
     [Test]

@@ -153,6 +153,6 @@ public sealed class CriticalChunkTests
     private static HaltRiskResult Estimate(params IEnumerable<Measurement>[] sets)
     {
         var judged = JudgedStudy.Of([.. sets.SelectMany(runs => runs)], Criteria.Usual);
-        return HaltRiskResult.Of(ResultText.Frame(judged.Study.Sets), judged)!;
+        return HaltRiskResult.Of(FindingCatalogue.Frame(judged.Study.Sets), judged)!;
     }
 }

@@ -24,7 +24,7 @@ internal static class SomeStudy
     /// <summary>The warnings and notes on a plan, except that flow-go lacks a strategy.</summary>
     public static string[] Warnings(IEnumerable<PlannedRun> runs) =>
     [
-        .. IdleKeyFindings.Sentences(runs.First().Scenario.IdleKeys!.Value),
+        .. IdleKeyText.Sentences(runs.First().Scenario.IdleKeys!.Value),
         .. PlanNotes.Of(runs).Where(note => !note.Contains("implemented in flow-go")),
     ];
 

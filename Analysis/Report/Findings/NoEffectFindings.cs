@@ -1,0 +1,105 @@
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static FlowSim.Analysis.Report.Strings;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Reports the keys that take effect in no run, and the sets and conditions that changed none.</summary>
+internal static class NoEffectFindings
+{
+    /// <summary>One occurrence per cause. Its <c>cause</c> lists the keys' paths.</summary>
+    public static IEnumerable<Occurrence> OfKeys(ScenarioResult result) =>
+        from same in IdleKeyText.ByCause(result.IdleKeys)
+        let paths = string.Join(", ", same.Select(key => key.Path).Distinct())
+        select new Occurrence(new FindingScope(), new FindingEvidence { Cause = paths })
+        {
+            Detail = IdleKeyText.Sentence(same),
+        };
+
+    public static IEnumerable<Occurrence> OfRuns(ScenarioResult result) =>
+        from one in result.Unchanged.Inputs
+        where IsFinding(result, one)
+        let scope = one.Kind switch
+        {
+            VariedKind.Set => new FindingScope(one.Name),
+            VariedKind.Variant or VariedKind.BuiltInVariant => new FindingScope(Condition: one.Name),
+            _ => new FindingScope(),
+        }
+        select new Occurrence(scope, new FindingEvidence
+        {
+            Cause = one.CannotApply ? "cannot-apply" : "did-not-arise",
+            Value = one.CannotApply ? null : Missed.Share(one.Seeds),
+        })
+        { Unchanged = one };
+
+    /// <summary>The sentences on idle keys, and then those on unchanged runs.</summary>
+    public static Prose Say(FindingText text)
+    {
+        ILookup<bool, Occurrence> isKey = text.All.ToLookup(one => one.Unchanged is null);
+        IReadOnlyList<IdleKey> told = isKey[true].Any() ? text.Result.IdleKeys : [];
+        IEnumerable<Prose> runs =
+            from one in isKey[false].Select(found => found.Unchanged!)
+            where !IsExplained(one, told)
+            group one by (IsVariant(one), one.CannotApply, Reason: Reason(one, text.Result)) into same
+            select same.Key.Reason is { } reason ? $"No run changed with {Names([.. same])}, as {reason}."
+                : Sentence([.. same]);
+        return Prose.Join(" ", isKey[true].Select(one => one.Detail!).Concat(runs));
+    }
+
+    /// <summary>Why an input that applies changed no run; null if that is not known.</summary>
+    public static string? Reason(UnchangedInput one, ScenarioResult result)
+    {
+        if (IsTooLate(one, result)) return "the runs ended before the fault";
+        if (one is not { Kind: VariedKind.Set, Reference: { } reference }) return null;
+        var differing = result.LevelsOf(one.Name).Zip(result.LevelsOf(reference))
+            .Where(pair => pair.First.Text != pair.Second.Text).ToArray();
+        if (differing is not [({ Shown.Nodes: { } nodes }, var other)] || nodes != other.Shown.Nodes) return null;
+        return $"the shares round down to the same {nodes.Text()}";
+    }
+
+    /// <summary>Whether the sentences on idle keys already say why something changed no run.</summary>
+    private static bool IsExplained(UnchangedInput one, IReadOnlyList<IdleKey> told) => one.CannotApply
+        && (IsVariant(one) ? told.Any(key => key.Variants.Contains(one.Name))
+            : one.Keys.Count > 0 && one.Keys.All(path => told.Any(key => key.Covers(path))));
+
+    /// <summary>Whether a condition's fault began in no run. A longer run helps then, and more seeds do not.</summary>
+    private static bool IsTooLate(UnchangedInput one, ScenarioResult result) => IsVariant(one)
+        && result.Problems.Any(problem => problem.Kind is ProblemKind.FaultNotReached && problem.Runs == problem.OfRuns
+            && one.Name == problem.Condition);
+
+    private static bool IsVariant(UnchangedInput one) => one.Kind is VariedKind.Variant or VariedKind.BuiltInVariant;
+
+    public static bool IsFinding(ScenarioResult result, UnchangedInput one) =>
+        one.Kind is not VariedKind.BuiltInVariant || result.Unchanged.NoVariantDiffers;
+
+    private static Prose Sentence(UnchangedInput[] same)
+    {
+        bool isOne = same.Length == 1;
+        string[] keys = [.. same.SelectMany(one => one.Keys).Distinct()];
+        string? named = keys is [] ? null : OverrideText.Named(keys.Select(key => $"'{key}'"));
+        string start = $"No run changed with {Names(same)}";
+        if (same[0].CannotApply)
+        {
+            return named is not null ? $"{start}, as {named} cannot apply here."
+                : $"{start}, as nothing that {(isOne ? "it varies" : "they vary")} applies here.";
+        }
+
+        int seeds = same.Min(one => one.Seeds);
+        bool isPlural = named is null ? !isOne : keys.Length > 1;
+        return Prose.Say($"{start}: in {Count(seeds, "seed")}, no situation arose in which "
+            + $"{named ?? (isOne ? "it" : "they")} "
+            + $"{(isPlural ? "matter" : "matters")}. One may in up to "
+            + $"{MetricFormatter.Percent(Missed.Share(seeds))} of runs; ")
+            + "add seeds, or provoke it.";
+    }
+
+    private static string Names(UnchangedInput[] same)
+    {
+        if (IsVariant(same[0])) return OverrideText.Named(same.Select(one => $"'{one.Name}'"));
+        return same.DistinctBy(one => one.Reference).Count() == 1
+            ? OverrideText.Named(same.Select(one => one.Name)) + Versus(same[0])
+            : OverrideText.Named(same.Select(one => one.Name + Versus(one)));
+
+        static string Versus(UnchangedInput one) => one.Reference is null ? "" : $" vs {one.Reference}";
+    }
+}

@@ -1,0 +1,42 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.Strings;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The sentences of a robustness study.</summary>
+public static partial class RobustnessText
+{
+    /// <summary>
+    /// Says in how many combinations of condition and model variant a set loses, and explains its first loss. The set
+    /// must have one.
+    /// </summary>
+    public static string Losses(RobustnessResult result, string set) => CountLosses(result, set).Text;
+
+    internal static RobustnessResult ResultOf(RobustnessStudy study, string? set) => set is null
+        ? RobustnessResult.Of(study.Worlds, DecisionOf(study))
+        : RobustnessResult.Of(study.Worlds, [set], study.Worlds[0].Judged.Study.Sets);
+
+    private static Decision? DecisionOf(RobustnessStudy study) =>
+        study.Sets.Count < 2 ? null : Decision.Of([.. study.Worlds.Where(world => world.Instead.Length == 0)]);
+
+    /// <summary>Describes a set's losses: <c>loses in 2 of 4 cases: it breaks a limit under offline</c>.</summary>
+    internal static Prose CountLosses(RobustnessResult robustness, string set, bool hasValues = true)
+    {
+        (RobustnessCase Case, SetLoss Loss)[] all = [.. robustness.LossesOf(set)];
+        return Invariant($"loses in {robustness.LostBy(set)} of {Count(robustness.DistinctCases, "case")}: it ")
+            + $"{Loss(all[0].Loss)} {Where(all[0].Case)}" + (!hasValues || all[0].Loss.BeatenBy is not { } gain ? ""
+                : Say($" ({ContrastText.Called(gain)} {ContrastText.Values(gain.Reversed)})"));
+    }
+
+    internal static string Loss(SetLoss loss) => loss.BeatenBy is { } gain ? $"is beaten by {gain.Set}"
+        : loss.Place is SetPlace.Halts ? "halts"
+        : loss.Place is SetPlace.SealsIncorrectly ? "seals more incorrect results"
+        : "breaks a limit";
+
+    internal static string Where(RobustnessCase one) => one.Condition is not JudgedThere.Calm ? $"under {one.Name}"
+        : one.Variant is null ? "in the base case"
+        : $"with {one.Variant}";
+}

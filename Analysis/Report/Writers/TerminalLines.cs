@@ -1,0 +1,47 @@
+using System.IO;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Wraps and colours lines for a terminal.</summary>
+internal static class TerminalLines
+{
+    private const int MostColumns = 100;
+
+    public static int WidthFor(int? columns) => Math.Min(columns ?? MostColumns, MostColumns);
+
+    /// <summary>Writes a wrapped line, unless it is empty.</summary>
+    public static void WriteLine(TextWriter text, string line, Tone tone, int width, string indent)
+    {
+        foreach (string part in line.Length == 0 ? [] : Wrapped(line, width, indent))
+        {
+            Write(text, part, tone);
+            text.Write("\n");
+        }
+    }
+
+    public static void Write(TextWriter text, string words, Tone tone)
+    {
+        if (tone is not Tone.Plain && words.Length > 0 && text is IToneWriter terminal) terminal.Write(words, tone);
+        else text.Write(words);
+    }
+
+    public static IEnumerable<string> Wrapped(string line, int width, string indent)
+    {
+        string breaks = line.Length > width ? CopiedText.Glued(line) : line;
+        while (line.Length > width)
+        {
+            // A word that is wider than the line stays whole, so that it can be copied.
+            int end = breaks.LastIndexOf(' ', width);
+            if (end <= indent.Length) end = breaks.IndexOf(' ', Math.Max(width, indent.Length));
+            if (end < 0) break;
+            // A unit stays with its number.
+            if (line.AsSpan(end) is [' ', 's', ' ' or '.' or ',' or ';' or ')', ..] or [' ', 's'])
+                end = Math.Max(indent.Length + 1, breaks.LastIndexOf(' ', end - 1));
+            yield return line[..end].TrimEnd();
+            line = indent + line[end..].TrimStart(' ');
+            breaks = breaks[^(line.Length - indent.Length)..].PadLeft(line.Length);
+        }
+
+        yield return line;
+    }
+}
