@@ -2,6 +2,7 @@ using System.Reflection;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
+using static FlowSim.Tests.Tidy.SourceMap;
 
 namespace FlowSim.Tests.Tidy;
 
@@ -18,29 +19,16 @@ public sealed class RecordSourceTests
             .Select(path => Path.GetRelativePath(Repository.Root, path).Replace('\\', '/')),
     ];
 
-    private static readonly string[] Sources =
-        [.. Repository.Files(".cs").Where(path => !path.StartsWith("tests/", StringComparison.Ordinal))];
-
-    /// <summary>The files that declare each top-level type; a partial one has several.</summary>
-    private static readonly ILookup<string, string> Files = Sources.SelectMany(path => Regex.Matches(
-            Repository.Text(path),
-            @"^(?:[a-z]+ )*(?:(?:class|struct|record|interface|enum) ([A-Z]\w*)|delegate .*? (?<1>\w+)(?:<\w+>)?\()",
-            RegexOptions.Multiline).Select(match => (Name: match.Groups[1].Value, Path: path)))
-        .ToLookup(one => one.Name, one => one.Path);
-
-    private static readonly Type[] Types = [.. ProductAssemblies.All.SelectMany(assembly => assembly.GetTypes())
-        .Where(type => IsOwn(type) && !type.IsNested)];
-
     [Test]
     public void They_use_no_type_of_another_source()
     {
-        Assert.That(Types.Where(type => !Files.Contains(NameOf(type))), Is.Empty, "types without a known file");
+        Assert.That(Types.Where(type => !FilesOf(type).Any()), Is.Empty, "types without a known file");
         Assert.That(
-            from user in Types.Where(type => Files[NameOf(type)].Any(IsHashed))
+            from user in Types.Where(type => FilesOf(type).Any(IsHashed))
             from used in References.Of(user).Where(IsOwn).Select(Outermost).Append(user).Distinct()
                 // The released RunRecord.Of takes a planned run, and only passes its id on.
             where !IsHashed(used) && (user, used) != (typeof(RunRecord), typeof(PlannedRun))
-            select $"{user.Name} uses {used.Name} of {string.Join(", ", Files[NameOf(used)])}", Is.Empty, Advice);
+            select $"{user.Name} uses {used.Name} of {string.Join(", ", FilesOf(used))}", Is.Empty, Advice);
     }
 
     /// <summary>The compiler copies constants and enum values to where they are used, and leaves no reference.
@@ -103,14 +91,9 @@ public sealed class RecordSourceTests
             Is.EqualTo((true, false)));
     }
 
-    private static bool IsOwn(Type type) => type.Namespace?.StartsWith("FlowSim", StringComparison.Ordinal) == true
-        && !Outermost(type).Name.StartsWith('<');
-
     private static bool IsHashed(string path) => Hashed.Contains(path);
 
-    private static bool IsHashed(Type type) => Files[NameOf(type)].All(IsHashed);
-
-    private static Type Outermost(Type type) => type.DeclaringType is { } outer ? Outermost(outer) : type;
+    private static bool IsHashed(Type type) => FilesOf(type).All(IsHashed);
 
     private static string NameOf(Type type) => type.Name.Split('`')[0];
 }

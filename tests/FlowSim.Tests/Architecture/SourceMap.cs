@@ -2,10 +2,11 @@ using System.Reflection;
 using System.Reflection.Metadata;
 using System.Reflection.Metadata.Ecma335;
 using System.Reflection.PortableExecutable;
+using System.Text.RegularExpressions;
 
 namespace FlowSim.Tests.Tidy;
 
-/// <summary>The source file of every method of the product, from the embedded debug information.</summary>
+/// <summary>The source files of the product's types, and of its methods as the debug information has them.</summary>
 internal static class SourceMap
 {
     private const string Root = "flowsim/";
@@ -17,8 +18,36 @@ internal static class SourceMap
     private static readonly Dictionary<(Module, int), string> Files =
         Methods.ToDictionary(one => (one.Method.Module, one.Method.MetadataToken), one => one.File);
 
+    public static string[] Sources { get; } =
+        [.. Repository.Files(".cs").Where(path => !path.StartsWith("tests/", StringComparison.Ordinal))];
+
+    /// <summary>The product's top-level types.</summary>
+    public static Type[] Types { get; } = [.. ProductAssemblies.All.SelectMany(assembly => assembly.GetTypes())
+        .Where(type => IsOwn(type) && !type.IsNested)];
+
+    /// <summary>Enums and interfaces have no debug information, so types are found in the text.</summary>
+    private static readonly ILookup<string, string> FilesByType = Sources
+        .SelectMany(path => TypesIn(Repository.Text(path)), (path, type) => (path, type))
+        .ToLookup(declared => declared.type, declared => declared.path);
+
+    /// <summary>The files that declare a top-level type; a partial one has several.</summary>
+    public static IEnumerable<string> FilesOf(Type type) => FilesByType[type.FullName!.Split('`')[0]];
+
+    public static bool IsOwn(Type type) => type.Namespace?.StartsWith("FlowSim", StringComparison.Ordinal) == true
+        && !Outermost(type).Name.StartsWith('<');
+
+    public static Type Outermost(Type type) => type.DeclaringType is { } outer ? Outermost(outer) : type;
+
     /// <summary>Null for a member without source lines, and for one of another library.</summary>
     public static string? FileOf(MemberInfo member) => Files.GetValueOrDefault((member.Module, member.MetadataToken));
+
+    private static IEnumerable<string> TypesIn(string source)
+    {
+        string space = Regex.Match(source, @"^namespace ([\w.]+);", RegexOptions.Multiline).Groups[1].Value;
+        return Regex.Matches(source,
+            @"^(?:[a-z]+ )*(?:(?:class|struct|record|interface|enum) ([A-Z]\w*)|delegate .*? (?<1>\w+)(?:<\w+>)?\()",
+            RegexOptions.Multiline).Select(match => $"{space}.{match.Groups[1].Value}");
+    }
 
     private static List<(MethodBase, string)> Read(Assembly assembly)
     {

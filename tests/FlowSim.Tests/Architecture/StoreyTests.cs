@@ -1,11 +1,15 @@
 using System.Reflection;
-using System.Text.RegularExpressions;
 
 namespace FlowSim.Tests.Tidy;
 
 /// <summary>The drawing in ARCHITECTURE.md is true: a folder uses only storeys below its own.</summary>
 public sealed class StoreyTests
 {
+    private const string Report = "Analysis/Report/", Product = "Scenarios/Product/";
+
+    /// <summary>So many of the report's storeys, up to Labels, only word and lay out what they are given.</summary>
+    private const int WordingStoreys = 4;
+
     /// <summary>Folders from the ground up; those of one storey do not know each other.</summary>
     private static readonly string[][] SimulatorStoreys =
     [
@@ -33,6 +37,13 @@ public sealed class StoreyTests
         ["FlowSim.Analysis.Report"],
         ["FlowSim.Analysis.Report.Page"],
         ["FlowSim.Analysis.Report.Plots"],
+    ];
+
+    /// <summary>Most of these folders share a namespace.</summary>
+    private static readonly string[][] ReportStoreys =
+    [
+        ["Figures"], ["Phrases"], ["Layout"], ["Labels"], ["Stories", "Subjects"], ["Tables"], ["Blocks"], ["Findings"],
+        ["Outcomes"], ["Topics"], ["Answers"], ["Files", "Writers"], ["Page"], ["Plots"],
     ];
 
     private static readonly string[][] ScenariosStoreys =
@@ -74,23 +85,40 @@ public sealed class StoreyTests
             select $"{user} uses {used}", Is.Empty);
     }
 
-    /// <summary>These folders share a namespace. Their text also shows constants, which compiling inlines.</summary>
     [Test]
-    public void Figures_and_phrases_use_no_topic_or_table()
+    public void A_folder_of_the_report_uses_only_those_below_it()
     {
-        string[] above = [.. Code("Topics", "Tables", "Findings", "Answers", "Stories", "Writers")
-            .SelectMany(text => Regex.Matches(text, @"(?m)^\w[\w ]* (?:class|record|enum) ([A-Z]\w+)"))
-            .Select(type => type.Groups[1].Value)];
-        string[] used = [.. Code("Figures", "Phrases")
-            .SelectMany(text => Regex.Matches(text, @"(?<=[^\w.]|Report\.)[A-Z]\w+")).Select(name => name.Value)];
-        Assert.That(above, Has.Member(nameof(DivergenceText)).And.Member(nameof(SummaryTable)));
-        Assert.That(used, Has.Member(nameof(Strings)));
-        Assert.That(used.Intersect(above, StringComparer.Ordinal), Is.Empty);
-
-        static IEnumerable<string> Code(params string[] folders) => folders
-            .SelectMany(folder => Directory.GetFiles(Path.Combine(Repository.Root, "Analysis", "Report", folder)))
-            .Select(path => Regex.Replace(File.ReadAllText(path), "//.*", ""));
+        TypeUse[] uses = [.. TypeUse.Below(Report).Where(use => IsIn(use.Home, Report))];
+        Assert.That(uses.Select(use => FolderOf(use.User)).Distinct(StringComparer.Ordinal),
+            Is.EquivalentTo(ReportStoreys.SelectMany(storey => storey)), "every folder has a place in the order");
+        Assert.That(uses.Where(use => !Same(FolderOf(use.User), FolderOf(use.Home))
+            && ReportStoreyOf(use.Home) >= ReportStoreyOf(use.User)), Is.Empty);
     }
+
+    /// <summary>The steps that give plans, metrics and exit codes may word a message. They cannot ask what a finding, a
+    /// topic or an answer says, nor use the exporters.</summary>
+    [Test]
+    public void The_steps_before_the_report_use_only_its_wording()
+    {
+        string[] steps = ["Reading", "Format", "Planning", "Records", "Workers", "Evaluation"];
+        TypeUse[] uses = [.. TypeUse.Below(Product).Where(use => steps.Contains(FolderOf(use.User)))];
+        Assert.That(uses.Select(use => FolderOf(use.User)).Distinct(StringComparer.Ordinal), Is.EquivalentTo(steps));
+        // The released FileFormat names the writer of each format's CSV files.
+        Assert.That(uses.Where(use => IsIn(use.Home, Report) && ReportStoreyOf(use.Home) >= WordingStoreys
+            && (Path.GetFileName(use.User), use.Type) != ("FileFormat.cs", typeof(CsvFiles))), Is.Empty);
+        Assert.That(uses.Where(use => IsIn(use.Home, Product + "Output/")), Is.Empty);
+        // Evaluation takes the runs that were simulated, but knows no command, option or results folder.
+        Assert.That(uses.Where(use => IsIn(use.Home, Product + "Running/")
+            && use.Type != typeof(IRunSource) && use.Type != typeof(FinishedRun)), Is.Empty);
+    }
+
+    private static bool IsIn(string path, string folder) => path.StartsWith(folder, StringComparison.Ordinal);
+
+    /// <summary>A file's folder right below the report's or the product's.</summary>
+    private static string FolderOf(string path) => path.Split('/')[2];
+
+    private static int ReportStoreyOf(string path) =>
+        Array.FindIndex(ReportStoreys, storey => storey.Contains(FolderOf(path), StringComparer.Ordinal));
 
     private static int StoreyOf(Type type, string[][] storeys) =>
         Array.FindIndex(storeys, storey => storey.Contains(type.Namespace, StringComparer.Ordinal));

@@ -21,6 +21,14 @@ internal static class References
         return into;
     }
 
+    /// <summary>The same for one method, without its lambdas.</summary>
+    public static HashSet<Type> Of(MethodBase method)
+    {
+        var into = new HashSet<Type>();
+        AddUsesOf(method, into);
+        return into;
+    }
+
     private static void AddUsesOf(Type type, HashSet<Type> into)
     {
         Add(type.BaseType, into);
