@@ -182,7 +182,6 @@ public sealed class CommandLine
 
     private Command CreateRunVerb()
     {
-        Argument<string> file = new("FILE") { Description = "A scenario file." };
         SelectionOptions filters = new();
         MakingOptions simulation = new();
         JsonOutput json = new();
@@ -197,13 +196,13 @@ public sealed class CommandLine
             until the result is conclusive, use 'compare'.
             """)
         {
-            file, filters.Scenario, filters.Tag, filters.Set, filters.Seed, filters.Seeds, simulation.Results,
+            filters.File, filters.Scenario, filters.Tag, filters.Set, filters.Seed, filters.Seeds, simulation.Results,
             simulation.Workers, simulation.Fresh, simulation.Unwatched, simulation.Engine, simulation.Figures,
             simulation.Details, shard, json.Option,
         };
         verb.SetAction(parsed =>
         {
-            RunOptions options = simulation.Of(parsed, parsed.GetRequiredValue(file), filters.Of(parsed)) with
+            RunOptions options = simulation.Read(parsed, filters) with
             {
                 OnResult = OnResult,
                 Shard = parsed.GetValue(shard) is { } part ? Shard.Read(part) : null,
@@ -227,7 +226,6 @@ public sealed class CommandLine
 
     private Command CreateReplayVerb()
     {
-        Argument<string> file = new("FILE") { Description = "A scenario file." };
         SelectionOptions filters = new();
         Option<string> results = MakingOptions.ResultsOption();
         Option<string?> views = new("--views")
@@ -245,13 +243,14 @@ public sealed class CommandLine
             Simulates the run again from its seed. To re-simulate the history of a real network, use 'relive'.
             """)
         {
-            file, filters.Scenario, filters.Tag, filters.Set, filters.Seed, results, views, node, headers,
+            filters.File, filters.Scenario, filters.Tag, filters.Set, filters.Seed, results, views, node, headers,
         };
         verb.SetAction(parsed =>
         {
             string? headersPath = parsed.GetValue(headers);
             if (headersPath is not null) HeaderLog.RefuseEnding(headersPath);
-            var run = OneRun.Of(parsed.GetRequiredValue(file), filters.Of(parsed), parsed.GetRequiredValue(results));
+            var run = OneRun.Of(
+                parsed.GetRequiredValue(filters.File), filters.Of(parsed), parsed.GetRequiredValue(results));
             return Interruption.Guard(error, cancel =>
             {
                 ReplayCommand command = new(run, headersPath is null ? ProseWriter.Verbatim(output) : output, error);
@@ -265,7 +264,6 @@ public sealed class CommandLine
 
     private Command CreatePlanVerb()
     {
-        Argument<string> file = new("FILE") { Description = "A scenario file." };
         SelectionOptions filters = new();
         Option<bool> expand = new("--expand")
         {
@@ -276,10 +274,10 @@ public sealed class CommandLine
             Also prints the assumptions, any warnings, and estimates of the time and of divergence in an HCU.
             """)
         {
-            file, filters.Scenario, filters.Tag, filters.Set, filters.Seed, filters.Seeds, expand,
+            filters.File, filters.Scenario, filters.Tag, filters.Set, filters.Seed, filters.Seeds, expand,
         };
-        verb.SetAction(parsed => PrintPlan(
-            parsed.GetRequiredValue(file), filters.Of(parsed) with { IsAlone = true }, parsed.GetValue(expand)));
+        verb.SetAction(parsed => PrintPlan(parsed.GetRequiredValue(filters.File),
+            filters.Of(parsed) with { IsAlone = true }, parsed.GetValue(expand)));
         return verb;
     }
 

@@ -8,7 +8,6 @@ public static class CompareVerb
 {
     public static Command Of(TextWriter output, TextWriter error, int? columns)
     {
-        Argument<string> file = new("FILE") { Description = "A scenario file." };
         SelectionOptions which = new();
         MakingOptions making = new();
         JsonOutput json = new();
@@ -30,12 +29,12 @@ public static class CompareVerb
             equivalent or inconclusive. For a scenario with a map, prints the map.
             """)
         {
-            file, which.Scenario, which.Tag, baseline, sets, metrics, all, which.Seeds, until, making.Results,
+            which.File, which.Scenario, which.Tag, baseline, sets, metrics, all, which.Seeds, until, making.Results,
             making.Workers, making.Fresh, making.Unwatched, making.Engine, making.Figures, json.Option,
         };
         verb.SetAction(parsed =>
         {
-            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file), which.Of(parsed));
+            RunOptions options = making.Read(parsed, which);
             ComparisonOptions compare = new(CommandLine.Words("--sets", parsed.GetValue(sets)),
                 parsed.GetValue(baseline), CommandLine.Words("--metrics", parsed.GetValue(metrics)),
                 parsed.GetValue(all),

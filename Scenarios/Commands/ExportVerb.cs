@@ -24,7 +24,6 @@ internal static class ExportVerb
     {
         Argument<string> format = new("FORMAT") { Description = $"One of {string.Join(", ", Formats)}." };
         format.CompletionSources.Add(Formats);
-        Argument<string> file = new("FILE") { Description = "A scenario file." };
         SelectionOptions which = new();
         MakingOptions making = new();
         Option<string?> to = new("--to")
@@ -56,8 +55,8 @@ internal static class ExportVerb
               perfetto      One run, as a trace.
             """)
         {
-            format, file, which.Scenario, which.Tag, which.Set, which.Seed, which.Seeds, to, node, every, at, program,
-            making.Results,
+            format, which.File, which.Scenario, which.Tag, which.Set, which.Seed, which.Seeds, to, node, every, at,
+            program, making.Results,
         };
         verb.SetAction(parsed =>
         {
@@ -65,7 +64,7 @@ internal static class ExportVerb
             if (!Formats.Contains(wanted))
                 throw new ScenarioException(
                     $"export: unknown format '{wanted}'; {Nearest.Allowed(wanted, Formats)}");
-            string scenarios = parsed.GetRequiredValue(file);
+            string scenarios = parsed.GetRequiredValue(which.File);
             string name = Path.GetFileNameWithoutExtension(scenarios);
             string ending = wanted switch
             {

@@ -51,6 +51,9 @@ public sealed record MakingOptions
         parsed.GetValue(Figures))
     { IsShort = parsed.CommandResult.Command.Options.Contains(Details) && !parsed.GetValue(Details) };
 
+    internal RunOptions Read(ParseResult parsed, SelectionOptions filters) =>
+        Of(parsed, parsed.GetRequiredValue(filters.File), filters.Of(parsed));
+
     private static QueueKind EngineOf(string? word)
     {
         if (word is null) return QueueKind.Wheel;
@@ -69,9 +72,11 @@ public sealed record MakingOptions
     };
 }
 
-/// <summary>The options that pick runs out of a plan.</summary>
+/// <summary>The scenario file, and the options that pick runs out of its plan.</summary>
 public sealed record SelectionOptions
 {
+    internal Argument<string> File { get; } = new("FILE") { Description = "A scenario file." };
+
     public Option<string?> Scenario { get; } = new("--scenario")
     {
         Description = "Only this scenario.",

@@ -71,7 +71,6 @@ internal static class MeasuringVerbs
 
     public static Command Robustness(TextWriter output, TextWriter error, int? columns)
     {
-        Argument<string> file = new("FILE") { Description = "A scenario file." };
         SelectionOptions which = new();
         MakingOptions making = new();
         JsonOutput json = new();
@@ -82,11 +81,12 @@ internal static class MeasuringVerbs
             assumptions by effect, use 'sensitivity'.
             """)
         {
-            file, which.Scenario, which.Tag, which.Seeds, making.Results, making.Workers, making.Details, json.Option,
+            which.File, which.Scenario, which.Tag, which.Seeds, making.Results, making.Workers, making.Details,
+            json.Option,
         };
         verb.SetAction(parsed =>
         {
-            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file), which.Of(parsed));
+            RunOptions options = making.Read(parsed, which);
             using Interruption interruption = new();
             return json.Run(parsed, options, output,
                 (asked, text) => new RobustnessCommand(asked, text, error, columns).Run(interruption.Token));
@@ -96,7 +96,6 @@ internal static class MeasuringVerbs
 
     public static Command Sensitivity(TextWriter output, TextWriter error, int? columns)
     {
-        Argument<string> file = new("FILE") { Description = "A scenario file." };
         SelectionOptions which = new();
         MakingOptions making = new();
         JsonOutput json = new();
@@ -113,12 +112,12 @@ internal static class MeasuringVerbs
             parameter set, use 'robustness'.
             """)
         {
-            file, which.Scenario, which.Tag, which.Seeds, estimate, making.Results, making.Workers, making.Details,
-            json.Option,
+            which.File, which.Scenario, which.Tag, which.Seeds, estimate, making.Results, making.Workers,
+            making.Details, json.Option,
         };
         verb.SetAction(parsed =>
         {
-            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file), which.Of(parsed));
+            RunOptions options = making.Read(parsed, which);
             using Interruption interruption = new();
             return json.Run(parsed, options, output, (asked, text) =>
                 new SensitivityCommand(asked, text, error, columns) { OnlyEstimates = parsed.GetValue(estimate) }

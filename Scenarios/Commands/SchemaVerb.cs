@@ -47,7 +47,7 @@ internal static class SchemaVerb
         if (Array.IndexOf(bytes, (byte)0) >= 0)
             throw new ScenarioException($"--for: {scenario} is not UTF-8; save it as UTF-8 first");
         string schema = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(scenario))!, Name);
-        NewFile.Replace(schema, stream => stream.Write(Encoding.UTF8.GetBytes(JsonSchema.Text())));
+        NewFile.ReplaceText(schema, JsonSchema.Text());
         string text = Encoding.UTF8.GetString(bytes);
         if (!text.Contains(Mark))
         {

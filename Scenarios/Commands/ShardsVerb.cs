@@ -18,7 +18,6 @@ internal static class ShardsVerb
     {
         Argument<string> what = new("WHAT") { Description = $"One of {string.Join(", ", Words)}." };
         what.CompletionSources.Add(Words);
-        Argument<string> file = new("FILE") { Description = "A scenario file." };
         SelectionOptions which = new();
         MakingOptions making = new();
         Option<string?> parts = new("--parts")
@@ -36,14 +35,15 @@ internal static class ShardsVerb
               verify        Repeat some runs on this machine and compare the results.
             """)
         {
-            what, file, which.Scenario, which.Tag, which.Set, which.Seeds, parts, runs, making.Results, making.Workers,
+            what, which.File, which.Scenario, which.Tag, which.Set, which.Seeds, parts, runs, making.Results,
+            making.Workers,
         };
         verb.SetAction(parsed =>
         {
             string wanted = parsed.GetRequiredValue(what);
             if (!Words.Contains(wanted))
                 throw new ScenarioException($"shards: unknown action '{wanted}'; {Nearest.Allowed(wanted, Words)}");
-            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file), which.Of(parsed));
+            RunOptions options = making.Read(parsed, which);
             ShardedStudy study = new(options, parsed.GetValue(parts) is { } count
                 ? (int)CommandLine.Number(parts.Name, count, 1, Shard.Most, 0)
                 : null);

@@ -13,7 +13,6 @@ internal static class ExplainVerb
 {
     public static Command Create(TextWriter output, TextWriter error)
     {
-        Argument<string> file = new("FILE") { Description = "A scenario file." };
         Argument<string?> view = new("VIEW")
         {
             Description = "Explain why this view timed out, was late or succeeded.",
@@ -26,11 +25,12 @@ internal static class ExplainVerb
             Takes the worst of the selected runs. With the optional VIEW, explains that view of one run instead.
             """)
         {
-            file, view, which.Scenario, which.Tag, which.Set, which.Seed, which.Seeds, making.Results, making.Workers,
+            which.File, view, which.Scenario, which.Tag, which.Set, which.Seed, which.Seeds, making.Results,
+            making.Workers,
         };
         verb.SetAction(parsed =>
         {
-            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file), which.Of(parsed));
+            RunOptions options = making.Read(parsed, which);
             if (parsed.GetValue(view) is not { } text)
                 return Interruption.Guard(error, cancel => Tell(options, output, error, cancel));
             View asked = new((ulong)CommandLine.Number("VIEW", text, 0, long.MaxValue, 0));
@@ -56,7 +56,6 @@ public static class DiffVerb
 {
     public static Command Of(TextWriter output, TextWriter error)
     {
-        Argument<string> file = new("FILE") { Description = "A scenario file." };
         SelectionOptions which = new();
         Option<string> older = new("--older")
         {
@@ -70,11 +69,11 @@ public static class DiffVerb
             identical, lists the metrics that differ.
             """)
         {
-            file, older, which.Scenario, which.Tag, which.Set, which.Seed,
+            which.File, older, which.Scenario, which.Tag, which.Set, which.Seed,
         };
         verb.SetAction(parsed =>
         {
-            string path = parsed.GetRequiredValue(file);
+            string path = parsed.GetRequiredValue(which.File);
             Selection asked = which.Of(parsed);
             var read = ScenarioFile.Load(path, asked);
             IReadOnlyList<PlannedRun> runs =
@@ -118,7 +117,6 @@ public static class ShrinkVerb
 
     public static Command Of(TextWriter output, TextWriter error, int? columns)
     {
-        Argument<string> file = new("FILE") { Description = "A scenario file." };
         SelectionOptions which = new();
         Option<string> to = new("--to")
         {
@@ -131,11 +129,11 @@ public static class ShrinkVerb
             expectation. Ctrl-C keeps the smallest scenario so far.
             """)
         {
-            file, which.Scenario, which.Tag, which.Set, which.Seed, to,
+            which.File, which.Scenario, which.Tag, which.Set, which.Seed, to,
         };
         verb.SetAction(parsed =>
         {
-            string path = parsed.GetRequiredValue(file);
+            string path = parsed.GetRequiredValue(which.File);
             PlannedRun run = OneRun.Of(path, which.Of(parsed), ResultsFolder.Usual).Run;
             return Interruption.Guard(error, cancel => new ShrinkCommand(
                 path, run, parsed.GetRequiredValue(to), output, columns is not null).Run(cancel));

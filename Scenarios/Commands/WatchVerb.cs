@@ -9,7 +9,6 @@ public static class WatchVerb
 {
     public static Command Of(TextWriter output, TextWriter error)
     {
-        Argument<string> file = new("FILE") { Description = "A scenario file." };
         SelectionOptions which = new();
         MakingOptions making = new();
         Option<string?> port = new("--port") { Description = "The local port to serve on (default: any free port)." };
@@ -20,11 +19,11 @@ public static class WatchVerb
             the file contains has a control. FILE is never changed. Ctrl-C stops the server.
             """)
         {
-            file, which.Scenario, which.Tag, which.Seeds, port, making.Results, making.Workers,
+            which.File, which.Scenario, which.Tag, which.Seeds, port, making.Results, making.Workers,
         };
         verb.SetAction(parsed =>
         {
-            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file), which.Of(parsed));
+            RunOptions options = making.Read(parsed, which);
             int? chosen = parsed.GetValue(port) is { } text
                 ? (int)CommandLine.Number("--port", text, 1, 65_535, 0)
                 : null;

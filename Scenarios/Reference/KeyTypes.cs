@@ -30,11 +30,8 @@ internal sealed class KeyTypes(IReadOnlyList<string> values)
     /// <summary>A link to the value's type if it has a name, or else its description in short.</summary>
     public string Shortened(string value)
     {
-        foreach ((string name, string description) in types)
-        {
-            if (value == description) return $"[{name}]({Page.Anchor(Heading)})";
-        }
-
+        if (Array.Find(types, type => type.Description == value).Name is { } name)
+            return $"[{name}]({Page.Anchor(Heading)})";
         return value.Split(", ", 2) switch
         {
             ["a whole number", var limits] => $"integer, {limits}",

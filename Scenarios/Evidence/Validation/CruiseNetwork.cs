@@ -1,4 +1,5 @@
 using FlowSim.HotStuff;
+using FlowSim.Liars;
 using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
@@ -65,30 +66,17 @@ internal static class CruiseNetwork
 /// A view lasts from one block's publication to the next, so the next view's leader applies the delay.
 /// </remarks>
 /// <param name="script">Views and their minimum durations.</param>
-internal sealed class StretchedViews(ICore honest, IReadOnlyDictionary<ulong, SimDuration> script) : ICore
+internal sealed class StretchedViews(ICore honest, IReadOnlyDictionary<ulong, SimDuration> script) : LyingCore(honest)
 {
-    private readonly Effects meant = new();
     private View seen;
     private SimTime seenAt;
 
-    public Disk? Disk => honest.Disk;
-
-    public Worth WorthOf(Message message) => honest.WorthOf(message);
-
-    public void Step(SimTime now, in Input input, Effects into)
+    protected override void Edit(SimTime now, in Input input, in Effect effect, Effects into)
     {
-        honest.Step(now, input, meant);
-        for (int i = 0; i < meant.Count; i++)
-        {
-            Effect effect = meant[i];
-            if (effect.Payload is Notice.Incorporated(var block) && block.View > seen)
-                (seen, seenAt) = (block.View, now);
-            into.Add(effect.Kind == EffectKind.Publish && script.TryGetValue(seen.Value, out SimDuration length)
-                ? effect with { At = SimTime.Max(effect.At, seenAt + length) }
-                : effect);
-        }
-
-        meant.Clear();
+        if (effect.Payload is Notice.Incorporated(var block) && block.View > seen) (seen, seenAt) = (block.View, now);
+        into.Add(effect.Kind == EffectKind.Publish && script.TryGetValue(seen.Value, out SimDuration length)
+            ? effect with { At = SimTime.Max(effect.At, seenAt + length) }
+            : effect);
     }
 }
 

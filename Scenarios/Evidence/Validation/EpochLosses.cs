@@ -1,5 +1,5 @@
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
+using static FlowSim.Scenarios.Evidence.Validation.RunFigures;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
@@ -40,24 +40,24 @@ internal sealed class EpochLosses : IPublishedFigures
         return new FamilyResult(
         [
             Finding.Of(new Target("lost-views", "views without a block per 1000, epochs' median", Source, 1.64, 1.4, 2),
-                Of(none, FinalizedChain.LostViews))
+                ValuesOf(none, FinalizedChain.LostViews))
                 .AsUnlike("this run has no outages, which is the default, and a real network always has some")
                 .About(failed, "without outages"),
             Finding.Of(new Target("lost-views-ordinary", "the same with ordinary outages", Source, 1.64, 0.3, 2),
-                Of(ordinary, FinalizedChain.LostViews)).AsFit("the outage rate is fitted on this value")
+                ValuesOf(ordinary, FinalizedChain.LostViews)).AsFit("the outage rate is fitted on this value")
                 .About(failed, "with ordinary outages"),
             Finding.Of(new Target("march-2025-blocks", "blocks per second while an operator's nodes were offline",
-                March, 1, 0.05), Of(wrong, BlockRate.Rate))
+                March, 1, 0.05), ValuesOf(wrong, BlockRate.Rate))
                 .AsFit("the number of offline nodes is not published; 10 of 94 is fitted on this value")
                 .About(new MeasuredQuantity(March, "block rate")),
             Finding.Of(new Target("march-2025-view-time", "mean view time in that period, s", March, 0.8, 0.001, 4),
-                Of(wrong, ViewTimes.Mean)).About(new MeasuredQuantity(March, "view time")),
+                ValuesOf(wrong, ViewTimes.Mean)).About(new MeasuredQuantity(March, "view time")),
         ], Table(none, ordinary, wrong));
     }
 
     private static string[] Table(RunFigures[] none, RunFigures[] ordinary, RunFigures[] wrong)
     {
-        double away = Of(wrong, FinalizedChain.LostViews).Average();
+        double away = ValuesOf(wrong, FinalizedChain.LostViews).Average();
         (string Year, double Lost)[] epochs = [.. OwnFile.Rows("epochs-mainnet.csv")
             .Select(row => (row[1].Text[..4], LostOf(row[2].Text, row[3].Text)))];
         string share = (epochs.Max(epoch => epoch.Lost) / away).ToString("P0", CultureInfo.InvariantCulture);
@@ -66,9 +66,9 @@ internal sealed class EpochLosses : IPublishedFigures
             "| failed views per 1,000 | epochs or runs | median | min | max |", "|---|---|---|---|---|",
             .. epochs.GroupBy(epoch => epoch.Year)
                 .Select(year => Row($"mainnet, {year.Key}", [.. year.Select(epoch => epoch.Lost)])),
-            Row("simulated, no node offline", Of(none, FinalizedChain.LostViews)),
-            Row("simulated, ordinary outages", Of(ordinary, FinalizedChain.LostViews)),
-            Row("simulated, 10 nodes offline", Of(wrong, FinalizedChain.LostViews)),
+            Row("simulated, no node offline", ValuesOf(none, FinalizedChain.LostViews)),
+            Row("simulated, ordinary outages", ValuesOf(ordinary, FinalizedChain.LostViews)),
+            Row("simulated, 10 nodes offline", ValuesOf(wrong, FinalizedChain.LostViews)),
             "",
             "The maximum is the epoch that ended on 19 March 2025. With 10 nodes always offline it would be "
                 + FormattableString.Invariant($"{away:F0}, so they were offline for {share} of that week."),
@@ -101,6 +101,4 @@ internal sealed class EpochLosses : IPublishedFigures
             seeds: 1..{{seeds}}
             duration: { epochs: 1 }
             """)), RunFigures.Of, warmupViews: 100);
-
-    private static double[] Of(RunFigures[] runs, MetricDefinition metric) => [.. runs.Select(run => run[metric])];
 }

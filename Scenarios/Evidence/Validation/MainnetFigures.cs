@@ -1,6 +1,7 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
+using static FlowSim.Scenarios.Evidence.Validation.RunFigures;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
@@ -58,12 +59,13 @@ internal sealed class MainnetFigures : IPublishedFigures
         Finding[] findings =
         [
             Finding.Of(new Target("runtime-2024", "protocol runtime, s", Source, 0.218, 0.011),
-                Of(now, PublicationDelays.ProtocolRuntime)).AsFit(Fitted).About(Runtime, "2024"),
+                ValuesOf(now, PublicationDelays.ProtocolRuntime)).AsFit(Fitted).About(Runtime, "2024"),
             Finding.Of(new Target("runtime-before-february-2024",
                 "the same with the former signature library, s", "derived", 0.53, 0.027),
-                Of(slowSignatures, PublicationDelays.ProtocolRuntime)).AsFit(Fitted).About(Runtime, "January 2024"),
+                ValuesOf(slowSignatures, PublicationDelays.ProtocolRuntime)).AsFit(Fitted)
+                .About(Runtime, "January 2024"),
             Finding.Of(new Target("runtime-2023", "protocol runtime in April and May 2023, 122 nodes, s", Source,
-                0.827, 0.041), Of(large, PublicationDelays.ProtocolRuntime), Why2023).About(Runtime, "2023"),
+                0.827, 0.041), ValuesOf(large, PublicationDelays.ProtocolRuntime), Why2023).About(Runtime, "2023"),
             Finding.Of(new Target("finality-gain",
                 "reduction of median finalization time from τ0 1,250 to 800 ms, share", Source,
                 0.36, 0.03), Gain(before, now), WhyGain) with { Against = HeldAgainst.Authors },
@@ -92,7 +94,7 @@ internal sealed class MainnetFigures : IPublishedFigures
 
     private static double[] Gain(RunFigures[] before, RunFigures[] after, MetricDefinition? metric = null) =>
     [
-        .. Of(before, metric ?? FinalityTimes.P50).Zip(Of(after, metric ?? FinalityTimes.P50),
+        .. ValuesOf(before, metric ?? FinalityTimes.P50).Zip(ValuesOf(after, metric ?? FinalityTimes.P50),
             (slow, fast) => 1 - fast / slow),
     ];
 
@@ -100,9 +102,9 @@ internal sealed class MainnetFigures : IPublishedFigures
     [
         "Predictions without a published value:", "",
         .. predicted.Select(each =>
-            $"- protocol runtime, {each.Variant}: {Mean(Of(each.Runs, PublicationDelays.ProtocolRuntime), 3)} s"),
-        $"- local timeouts, 94 nodes: {Mean(Of(now, ViewTimes.LocalTimeouts), 1)} per 1000 views; "
-            + $"views left by a TC: {Mean(Of(now, ViewTimes.LeftByTc), 1)}",
+            $"- protocol runtime, {each.Variant}: {Mean(ValuesOf(each.Runs, PublicationDelays.ProtocolRuntime), 3)} s"),
+        $"- local timeouts, 94 nodes: {Mean(ValuesOf(now, ViewTimes.LocalTimeouts), 1)} per 1000 views; "
+            + $"views left by a TC: {Mean(ValuesOf(now, ViewTimes.LeftByTc), 1)}",
     ];
 
     private static Func<RunFigures[]> Runs(Workbench bench, string profile, int nodes, int tau, string parameters,
@@ -120,9 +122,6 @@ internal sealed class MainnetFigures : IPublishedFigures
             duration: { epochs: 1 }
             """), RunFigures.Of, warmupViews: 100);
     }
-
-    private static double[] Of(RunFigures[] runs, MetricDefinition metric) =>
-        [.. runs.Select(run => run[metric])];
 
     private static string Mean(double[] runs, int decimals) => Estimate.OfMean(runs, "")!.ToText(decimals);
 

@@ -2,6 +2,7 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
 using static FlowSim.Scenarios.Evidence.Validation.ProbedLatency;
+using static FlowSim.Scenarios.Evidence.Validation.RunFigures;
 
 namespace FlowSim.Scenarios.Evidence.Validation;
 
@@ -148,7 +149,7 @@ internal sealed class TransactionLatency : IPublishedFigures
            from model in ((string Name, RunFigures[] Runs)[])
                [("as above", fitted), ("by operator", together), ("5 transactions per second", now)]
            select $"| {quantity.Name} | {model.Name} | "
-               + $"{string.Join(" | ", quantity.Metrics.Select(metric => Mean(Of(model.Runs, metric))))} |",
+               + $"{string.Join(" | ", quantity.Metrics.Select(metric => Mean(ValuesOf(model.Runs, metric))))} |",
         "",
     ];
 
@@ -165,8 +166,8 @@ internal sealed class TransactionLatency : IPublishedFigures
             ("execution", PipelineMetrics.TimeToExecution[1]), ("seal", PipelineMetrics.TimeToSeal[1]),
         ])
         {
-            double[] slow = Of(before, metric);
-            double[] fast = Of(now, metric);
+            double[] slow = ValuesOf(before, metric);
+            double[] fast = ValuesOf(now, metric);
             Estimate difference = Estimate.OfMean([.. fast.Zip(slow, (now, before) => now - before)], "")!;
             notes.Add($"| {name} | {Mean(slow)} | {Mean(fast)} | {difference.ToText(3)} |");
         }
@@ -175,7 +176,7 @@ internal sealed class TransactionLatency : IPublishedFigures
     }
 
     private static double[] Gain(RunFigures[] before, RunFigures[] after, MetricDefinition metric) =>
-        [.. Of(before, metric).Zip(Of(after, metric), (slow, fast) => 1 - fast / slow)];
+        [.. ValuesOf(before, metric).Zip(ValuesOf(after, metric), (slow, fast) => 1 - fast / slow)];
 
     private static Func<RunFigures[]> Runs(
         Workbench bench, int tau, string parameters, string load, string? variant = null) =>
@@ -188,9 +189,6 @@ internal sealed class TransactionLatency : IPublishedFigures
             seeds: 1..6
             duration: { views: 300 }
             """, variant), RunFigures.Of, warmupViews: 30);
-
-    private static double[] Of(RunFigures[] runs, MetricDefinition metric) =>
-        [.. runs.Select(run => run[metric])];
 
     private static string Mean(double[] runs) => Estimate.OfMean(runs, "")!.ToText(3);
 }

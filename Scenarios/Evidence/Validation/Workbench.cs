@@ -151,6 +151,9 @@ public sealed record RunFigures(IReadOnlyDictionary<string, double> Values)
 {
     public double this[MetricDefinition metric] => Values[metric.Name];
 
+    internal static double[] ValuesOf(RunFigures[] runs, MetricDefinition metric) =>
+        [.. runs.Select(run => run[metric])];
+
     public static RunFigures Of(Measurement run) =>
         new(run.Values.ToDictionary(value => value.Name, value => value.Value));
 }

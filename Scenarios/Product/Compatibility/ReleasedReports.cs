@@ -10,7 +10,7 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Running;
 
-// Released API, replaced by Batch.Simulate, Evaluation.Of, Batch.Export and Batch.Finish.
+// Released API, replaced by Batch.Simulate, Evaluation.Evaluate, Batch.Export and Batch.Finish.
 public sealed partial class Batch
 {
     public string File => options.File;

@@ -138,11 +138,7 @@ public sealed class OtherWorlds(WrittenScenario scenario, Profile profile)
 
     private static T Named<T>(string wanted, IReadOnlyList<T> all, Func<T, YamlScalar> nameOf, string lack, Place? at)
     {
-        foreach (T one in all)
-        {
-            if (IsCalled(nameOf(one), wanted)) return one;
-        }
-
+        if (all.FirstOrDefault(entry => IsCalled(nameOf(entry), wanted)) is { } found) return found;
         string problem = $"{lack} '{wanted}'; " + (all.Count > 0
             ? Nearest.Allowed(wanted, [.. all.Select(one => nameOf(one).Text)])
             : "define it under 'conditions', or write ASSUMPTION=ALTERNATIVE, as in placement=north-america");

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
+using System.Text;
 using System.Text.RegularExpressions;
 using FlowSim.Scenarios.Reading;
 
@@ -42,12 +43,15 @@ public static class NewFile
 
     /// <summary>Replaces several files that belong together. None is replaced until all are written.</summary>
     /// <exception cref="IOException">The disk failed or is full; existing files are kept.</exception>
-    internal static void ReplaceAll(params IReadOnlyList<(string Path, Action<Stream> Write)> files)
+    internal static void ReplaceAll(params IReadOnlyList<(string Path, Action<Stream> Write)> files) =>
+        Replace(files, removesLeftovers: true);
+
+    private static void Replace(IReadOnlyList<(string Path, Action<Stream> Write)> files, bool removesLeftovers)
     {
         string[] temporary = [.. files.Select(file => Beside(file.Path))];
         try
         {
-            foreach ((string path, _) in files) RemoveLeftoversOf(path);
+            foreach ((string path, _) in removesLeftovers ? files : []) RemoveLeftoversOf(path);
             for (int i = 0; i < files.Count; i++) Write(temporary[i], files[i].Write);
             for (int i = 0; i < files.Count; i++) BusyFile.Replace(temporary[i], files[i].Path);
         }
@@ -92,24 +96,11 @@ public static class NewFile
 
     /// <summary>Creates or replaces a file atomically.</summary>
     /// <exception cref="IOException">The disk failed or is full; an existing file is kept.</exception>
-    public static void Replace(string path, Action<Stream> write)
-    {
-        string temporary = Beside(path);
-        try
-        {
-            Write(temporary, write);
-            BusyFile.Replace(temporary, path);
-        }
-        catch
-        {
-            FailedWrites.Note();
-            throw;
-        }
-        finally
-        {
-            File.Delete(temporary);
-        }
-    }
+    public static void Replace(string path, Action<Stream> write) => Replace([(path, write)], removesLeftovers: false);
+
+    /// <summary>Creates or replaces a UTF-8 text file atomically.</summary>
+    internal static void ReplaceText(string path, string text) =>
+        Replace(path, stream => stream.Write(Encoding.UTF8.GetBytes(text)));
 
     /// <summary>Checks that an output path is writable, before any work is done.</summary>
     /// <exception cref="ScenarioException">No file can be written there.</exception>

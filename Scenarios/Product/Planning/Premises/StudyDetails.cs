@@ -140,7 +140,7 @@ internal static class StudyDetails
     private static string Counts(StudyNetwork network, PerSet<StudyVariant> sets)
     {
         Role[] roles = [Role.Execution, Role.Verification];
-        int[] own = [.. roles.Select(role => CountOf(network, role))];
+        int[] own = [.. roles.Select(role => network.CountOf(role))];
         int[] usual = [.. roles.Select(network.CountInProfile).OfType<int>()];
         string? perChunk = sets.Number(one => one.Network.PipelineSpec.Verification.PerChunk);
         string counts = FormattableString.Invariant($"{own[0]} execution and {own[1]} verification nodes ")
@@ -160,16 +160,14 @@ internal static class StudyDetails
     public static Role[] ReducedRoles(StudyNetwork network)
     {
         Role[] reduced = Array.FindAll<Role>([Role.Consensus, Role.Collection, Role.Access],
-            role => CountOf(network, role) < network.CountInProfile(role));
+            role => network.CountOf(role) < network.CountInProfile(role));
         return reduced is [Role.Access] ? [] : reduced;
     }
-
-    private static int CountOf(StudyNetwork network, Role role) => network.Nodes.Count(node => node.Role == role);
 
     private static IEnumerable<string> Reduction(StudyNetwork network)
     {
         string[] fewer = [.. ReducedRoles(network).Select(role =>
-            FormattableString.Invariant($"{CountOf(network, role)} of {network.CountInProfile(role)} ")
+            FormattableString.Invariant($"{network.CountOf(role)} of {network.CountInProfile(role)} ")
                 + NodesFormat.NameOf(role))];
         if (fewer.Length > 0) yield return $"Reduced network: {string.Join(", ", fewer)} nodes.";
     }

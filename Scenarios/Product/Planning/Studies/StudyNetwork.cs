@@ -125,6 +125,8 @@ internal sealed class StudyNetwork
     /// <summary>The first epoch's members of a role, excluding outdated nodes.</summary>
     public NodeSpec[] Upgraded(Role role) => [.. Founders(role).Except(Outdated)];
 
+    public int CountOf(Role role) => Nodes.Count(node => node.Role == role);
+
     /// <summary>How many nodes of a role the profile has; null if it gives no counts.</summary>
     public int? CountInProfile(Role role) => profile.World.Find(WorldFormat.Nodes.Key) is { } nodes
         && NodesFormat.Shape.Read(nodes) is { List: null, Counts: var counts }

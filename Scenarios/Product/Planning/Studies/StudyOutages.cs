@@ -92,7 +92,7 @@ internal static class StudyOutages
                 period.Times(long.Min(network.Downtime.Nanoseconds, every.Nanoseconds), every.Nanoseconds),
             var once => once?.For ?? SimDuration.Zero,
         };
-        return ofSelected.Times(Selected(variant, Role.Consensus), CountOf(network, Role.Consensus));
+        return ofSelected.Times(Selected(variant, Role.Consensus), network.CountOf(Role.Consensus));
     }
 
     /// <summary>The outages of all sets in a sentence; null for none.</summary>
@@ -121,7 +121,7 @@ internal static class StudyOutages
                 + "exposed start is too high, so sweep such short times in a scenario of their own");
         // The chance that a selected node is offline at the activation.
         double share = restarts.Every is { } every ? offline.TotalSeconds / (every + offline).TotalSeconds : 1;
-        double ofConsensus = share * Selected(real.Variant, Role.Consensus) / CountOf(real.Network, Role.Consensus);
+        double ofConsensus = share * Selected(real.Variant, Role.Consensus) / real.Network.CountOf(Role.Consensus);
         if (ofConsensus >= StallingShare)
             yield return new Note("consensus offline", Invariant($"about {100 * ofConsensus:0}% of the consensus ")
                 + "nodes are offline at once, so finalization may stall; to take only execution nodes offline, write "
@@ -153,7 +153,7 @@ internal static class StudyOutages
     /// <summary>The most nodes of a role that the selector can take.</summary>
     private static int Selected(StudyVariant variant, Role role)
     {
-        int all = CountOf(variant.Network, role);
+        int all = variant.Network.CountOf(role);
         if (variant.Study.Restarts?.Of is not ({ } choice, _)) return all;
         if (choice.Role is { } other && other != role) return 0;
         int matching = choice.Names is not { } names ? all : variant.Network.Nodes.Count(node =>
@@ -162,8 +162,6 @@ internal static class StudyOutages
             / StudyFormat.Everything;
         return (int)long.Min(matching, choice.Count ?? ofShare ?? matching);
     }
-
-    private static int CountOf(StudyNetwork network, Role role) => network.Nodes.Count(node => node.Role == role);
 
     private static string When(StudyRestarts restarts) => restarts.Every is { } every
         ? $"after {StudyText.Interval(every)} online on average"

@@ -130,7 +130,7 @@ public sealed class BriefCommand(
     {
         if (NodeByNode.TimesOf(order) is not { } times) return null;
         string study = $"{file[..^".yaml".Length]}-study.yaml", text = RollingStudy.FileOf(order, times, command);
-        NewFile.Replace(study, stream => stream.Write(Encoding.UTF8.GetBytes(text)));
+        NewFile.ReplaceText(study, text);
         return study;
     }
 
@@ -164,7 +164,7 @@ public sealed class BriefCommand(
     /// <summary>Writes a scenario file, and simulates and evaluates it as <c>run</c> does.</summary>
     private Made Make(RunOptions own, string text, bool isContinued, CancellationToken cancel)
     {
-        NewFile.Replace(own.File, stream => stream.Write(Encoding.UTF8.GetBytes(text)));
+        NewFile.ReplaceText(own.File, text);
         List<ScenarioOutcome> results = [];
         Batch batch = new(ScenarioFile.Load(own.File), own, progress, error, columns)
         {

@@ -267,7 +267,7 @@ public sealed class Nights(string folder)
         (DateOnly Night, string Path)[] kept = Until(night);
         if (kept.Length > 0 && File.ReadAllText(kept[^1].Path) == written)
             return;
-        NewFile.Replace(PathOf(night), stream => stream.Write(Encoding.UTF8.GetBytes(written)));
+        NewFile.ReplaceText(PathOf(night), written);
     }
 
     /// <summary>For each run, the date since which it has had its current digest.</summary>

@@ -137,7 +137,7 @@ internal sealed class CandidateModels(
     {
         string profilePath = Path.ChangeExtension(path, null) + "-profile.yaml";
         long seconds = Math.Max(1, (long)Math.Round(Views * measured.ViewSeconds));
-        Write(profilePath, BlockText.Of(profile));
+        NewFile.ReplaceText(profilePath, BlockText.Of(profile));
         StringBuilder text = new("# 'flowsim fit' overwrites this file. Copy it before you edit it; 'flowsim run' "
             + "runs it.\nformat: 2\nscenarios:\n");
         foreach ((string name, (string Name, YamlMapping Parameters)[] sets) in scenarios)
@@ -160,7 +160,7 @@ internal sealed class CandidateModels(
                     .Replace("\n", "\n        ")).Append('\n');
         }
 
-        Write(path, text.ToString());
+        NewFile.ReplaceText(path, text.ToString());
         return ScenarioFile.Load(path);
     }
 
@@ -181,7 +181,7 @@ internal sealed class CandidateModels(
             ?? sections.Find("calibration")?.Each.OfType<YamlMapping>()
                 .FirstOrDefault(one => YamlEdit.Is(one.Find("constant"), key))?.Find("cost");
         return now is null ? null
-            : new DoubtedCost(key, [.. costs.Select(cost => cost!.Value).Prepend(now).Select(MedianOf)]);
+            : new DoubtedCost([.. costs.Select(cost => cost!.Value).Prepend(now).Select(MedianOf)]);
     }
 
     private static double MedianOf(YamlNode cost) =>
@@ -202,9 +202,6 @@ internal sealed class CandidateModels(
     };
 
     private static bool IsBeside(YamlEntry entry) => Beside.Contains(entry.Key.Text);
-
-    private static void Write(string path, string text) =>
-        NewFile.Replace(path, stream => stream.Write(Encoding.UTF8.GetBytes(text)));
 }
 
 /// <summary>An uncertain assumption, with a candidate model for each alternative.</summary>
@@ -232,4 +229,4 @@ internal sealed record Candidate(string Name, Scenario Scenario, IReadOnlyList<M
 
 /// <summary>An unknown processing time. It may have any value between the simulated ones.</summary>
 /// <param name="Medians">Its median in each candidate model, in seconds.</param>
-internal sealed record DoubtedCost(string Key, IReadOnlyList<double> Medians);
+internal sealed record DoubtedCost(IReadOnlyList<double> Medians);

@@ -1,4 +1,3 @@
-using System.Text;
 using System.Threading;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
@@ -77,7 +76,7 @@ public sealed class FitCommand(IReadOnlyList<string> files, InputFile profile, i
         if (code != ExitCode.Ok) return code;
         Result = Result with { Fit = fit, Unknown = [.. parameters.Unknown.Zip(values)], Check = check };
         string text = fitted.Text(parameters.OfProfile(values), Result);
-        NewFile.Replace(path, stream => stream.Write(Encoding.UTF8.GetBytes(text)));
+        NewFile.ReplaceText(path, text);
         output.Write("\n");
         FitText.Write(output, Result);
         output.Write($"\nHTML report: {results.Write(options.File, FitText.Page($"Fit to {source}", Result), "fit")}\n"

@@ -1,4 +1,3 @@
-using System.Text;
 using System.Threading;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
@@ -53,8 +52,8 @@ public sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, Inp
         bool isEdited = IsEdited(list, who.Leaders);
         ResultsFolder results = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
         if (isEdited) error.Write($"note: {list} was edited, and is used as it is\n");
-        else Write(list, days.Nodes);
-        Write(options.File, days.Text(command, nodes, flags, seeds));
+        else NewFile.ReplaceText(list, days.Nodes);
+        NewFile.ReplaceText(options.File, days.Text(command, nodes, flags, seeds));
         ReliveText text = new(blocks, gap is null ? null : ofSeconds, who, days);
         foreach (string note in notes) error.Write($"note: {note}\n");
         output.Write($"{text.Lead}\n");
@@ -126,7 +125,4 @@ public sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, Inp
             throw poor.At.Error("this header has no view or no proposer, which relive needs to find offline nodes; "
                 + "fetch headers from the gRPC API, which has both");
     }
-
-    private static void Write(string path, string text) =>
-        NewFile.Replace(path, stream => stream.Write(Encoding.UTF8.GetBytes(text)));
 }
