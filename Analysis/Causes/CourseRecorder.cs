@@ -14,7 +14,7 @@ internal sealed class CourseRecorder
     /// <summary>A node falls behind at flow-go's sync tolerance, and has caught up at half of that.</summary>
     public const long Far = (long)StartRecorder.Near, Close = Far / 2;
 
-    private readonly RecordedTimeline course = new();
+    private readonly RecordedTimeline timeline = new();
     private readonly NodeDirectory directory;
     private readonly RunSpec spec;
     private readonly Progress[] nodes;
@@ -35,34 +35,34 @@ internal sealed class CourseRecorder
         Array.Fill(nodes, new Progress { Membership = Kind.Member });
         foreach (int node in executors) nodes[node].Executes = true;
         PlannedMembers(0, SimTime.Zero);
-        course.Views.Add(SimTime.Zero, (long)directory.FirstView.Value);
+        timeline.Views.Add(SimTime.Zero, (long)directory.FirstView.Value);
         // An observer must not put a question of its own to a user's leader rule.
-        course.Leaders.Add(SimTime.Zero, directory.Leaders is null ? LeaderOf(directory.FirstView) : -1);
+        timeline.Leaders.Add(SimTime.Zero, directory.Leaders is null ? LeaderOf(directory.FirstView) : -1);
     }
 
     /// <inheritdoc cref="RecordedTimeline.Executed"/>
-    public long ExecutedHeight => course.Executed.Last;
+    public long ExecutedHeight => timeline.Executed.Last;
 
     public bool HasFinalized(int node, Height height) => nodes[node].Finalized >= (long)height.Value;
 
-    public ChangeGaps? ChangeGaps => spec.LiveChanges.Count > 0 ? ChangeGaps.In(course) : null;
+    public ChangeGaps? ChangeGaps => spec.LiveChanges.Count > 0 ? ChangeGaps.In(timeline) : null;
 
     public byte[] Pack(SimTime end)
     {
-        course.EndedAt = end;
-        return course.Pack();
+        timeline.EndedAt = end;
+        return timeline.Pack();
     }
 
     /// <summary>The blocks by which a node's work trails the newest finalized block.</summary>
-    public long LagOf(int node) => course.Finalized.Last - nodes[node].Height;
+    public long LagOf(int node) => timeline.Finalized.Last - nodes[node].Height;
 
     public bool IsMember(int node) => nodes[node].Membership is Kind.Member;
 
     /// <summary>Handles the first entry into a view.</summary>
     public void Entered(View view, SimTime at)
     {
-        course.Views.Add(at, (long)view.Value);
-        course.Leaders.Add(at, LeaderOf(view));
+        timeline.Views.Add(at, (long)view.Value);
+        timeline.Leaders.Add(at, LeaderOf(view));
     }
 
     /// <summary>Handles each node's finalization of a block.</summary>
@@ -77,10 +77,10 @@ internal sealed class CourseRecorder
     /// <summary>Handles the first finalization of a height.</summary>
     public void Finalized(Block block, SimTime at)
     {
-        course.Finalized.Add(at, (long)block.Height.Value);
-        if (block.Payload is Payload.Main main && (long)main.LastSeal.Height.Value != course.Sealed.Last)
+        timeline.Finalized.Add(at, (long)block.Height.Value);
+        if (block.Payload is Payload.Main main && (long)main.LastSeal.Height.Value != timeline.Sealed.Last)
         {
-            course.Sealed.Add(at, (long)main.LastSeal.Height.Value);
+            timeline.Sealed.Add(at, (long)main.LastSeal.Height.Value);
             hasEmergencySeal = hasEmergencySeal || AddFirst(main, one => one.IsEmergency, Kind.EmergencySeal, at);
             if (!hasUnapprovedSeal && main.LastSeal.NeedsNoApprovals)
                 hasUnapprovedSeal = AddFirst(main, one => one.NeedsNoApprovals, Kind.UnapprovedSeal, at);
@@ -92,7 +92,7 @@ internal sealed class CourseRecorder
         if (block.State is not KeyValueSnapshot state) PlannedEpoch(block, at);
         else if (!ReferenceEquals(state, final?.State)) Changed(state, block.Height, at);
         final = block;
-        if (course.Finalized.Last < nextScan) return;
+        if (timeline.Finalized.Last < nextScan) return;
         nextScan = long.MaxValue;
         for (int node = 0; node < nodes.Length; node++) Compare(node, at);
     }
@@ -103,10 +103,10 @@ internal sealed class CourseRecorder
         nodes[node].MostExecuted = Math.Max(nodes[node].MostExecuted, reached);
         nodes[node].Process?.Add(at, reached);
         Compare(node, at);
-        if (reached <= course.Executed.Last) return;
+        if (reached <= timeline.Executed.Last) return;
         long other = executors.Length == 1 ? reached : 0;
         foreach (int one in executors) other = Math.Max(other, one == node ? 0 : nodes[one].MostExecuted);
-        if (other > course.Executed.Last) course.Executed.Add(at, Math.Min(reached, other));
+        if (other > timeline.Executed.Last) timeline.Executed.Add(at, Math.Min(reached, other));
     }
 
     public void On(int node, Notice notice, SimTime at)
@@ -114,7 +114,7 @@ internal sealed class CourseRecorder
         switch (notice)
         {
             case Notice.Published { Block.Height.Value: var height }:
-                if ((long)height > course.Proposed.Last) course.Proposed.Add(at, (long)height);
+                if ((long)height > timeline.Proposed.Last) timeline.Proposed.Add(at, (long)height);
                 return;
             case Notice.ChunkFault:
                 if (!nodes[node].HasReportedFault) Add(at, Kind.ChunkFault, node);
@@ -127,22 +127,22 @@ internal sealed class CourseRecorder
                 when judged.Verdict == (byte)EventVerdict.InvalidActivationView:
                 string refusal = "the seal of governance's transaction comes too late for the safety threshold, so "
                     + FormattableString.Invariant($"nodes ignore the activation at view {asked.ActiveView.Value}");
-                if (!course.Texts.Contains(refusal)) AddText(at, Kind.CallRejected, refusal, judged.Block.Height);
+                if (!timeline.Texts.Contains(refusal)) AddText(at, Kind.CallRejected, refusal, judged.Block.Height);
                 return;
             case Notice.PausePlanned pause:
                 Add(at, Kind.PausePlanned, node, RecordedTimeline.ValueOf(pause), new Height((ulong)pause.Rollout));
                 return;
             case Notice.Runs runs:
                 Reached(node, runs.Head, at);
-                if (nodes[node].Executes) course.Executions.Add(nodes[node].Process = new(node, runs.Image));
+                if (nodes[node].Executes) timeline.Executions.Add(nodes[node].Process = new(node, runs.Image));
                 break;
             case Notice.Bootstrapped { Head.Height: var head }:
                 nodes[node].Executed = (long)head.Value;
                 Reached(node, head, at);
                 break;
             case Notice.Sporked spork:
-                course.Executed.Add(at, (long)spork.FirstExecuted.Value - 1);
-                foreach (int one in executors) nodes[one].MostExecuted = course.Executed.Last;
+                timeline.Executed.Add(at, (long)spork.FirstExecuted.Value - 1);
+                foreach (int one in executors) nodes[one].MostExecuted = timeline.Executed.Last;
                 break;
         }
 
@@ -183,12 +183,12 @@ internal sealed class CourseRecorder
     private int LeaderOf(View view) => directory.LeaderOf(view)?.Index ?? -1;
 
     private void Add(SimTime at, Kind kind, int node = 0, long value = 0, Height block = default) =>
-        course.Events.Add(new TimelineEvent(at, kind, node, value, block.Value));
+        timeline.Events.Add(new TimelineEvent(at, kind, node, value, block.Value));
 
     private void AddText(SimTime at, Kind kind, string text, Height block)
     {
-        Add(at, kind, value: course.Texts.Count, block: block);
-        course.Texts.Add(text);
+        Add(at, kind, value: timeline.Texts.Count, block: block);
+        timeline.Texts.Add(text);
     }
 
     private bool AddFirst(Payload.Main payload, Func<Seal, bool> isWanted, Kind kind, SimTime at)
@@ -203,7 +203,7 @@ internal sealed class CourseRecorder
     {
         ref Progress own = ref nodes[node];
         long height = own.Height;
-        long lag = course.Finalized.Last - height;
+        long lag = timeline.Finalized.Last - height;
         if (own.IsBehind ? lag <= Close : lag >= Far)
         {
             own.IsBehind = !own.IsBehind;

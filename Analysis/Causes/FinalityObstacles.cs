@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Causes;
 
 /// <summary>Finds what keeps the consensus committee from finalizing its next block.</summary>
 internal sealed class FinalityObstacles(
-    NodeDirectory directory, NodeConditions nodes, EpochObstacles epochs, CourseRecorder course)
+    NodeDirectory directory, NodeConditions nodes, EpochObstacles epochs, CourseRecorder recorder)
     : ConsensusObstacles(directory.Spec, nodes, ShortTimeouts.OfMainChain(directory.Spec), directory.FirstView,
         directory.Spec.Parameters.Pacemaker.MinTimeout)
 {
@@ -57,7 +57,7 @@ internal sealed class FinalityObstacles(
             ? NodeStallState.Ejected
             : Nodes.Absence(node, at);
 
-    public bool HasFinalized(int node, Height height) => course.HasFinalized(node, height);
+    public bool HasFinalized(int node, Height height) => recorder.HasFinalized(node, height);
 
     /// <summary>A restarted node can neither propose nor vote until it has fetched the blocks that it missed.</summary>
     protected override NodeStallState? Lag(int node, SimTime at) =>

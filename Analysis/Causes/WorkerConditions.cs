@@ -5,7 +5,7 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Causes;
 
 /// <summary>Tracks why an execution or verification node does not work on an unsealed block.</summary>
-internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, UnsealedWork work, CourseRecorder course)
+internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, UnsealedWork work, CourseRecorder recorder)
 {
     /// <summary>What has interrupted each node since it last worked on an unsealed block; null for nothing.</summary>
     private readonly NodeStallState?[] interruptions = new NodeStallState?[spec.Nodes.Count];
@@ -93,6 +93,6 @@ internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, Unsea
         : work.KeptOn(block).LastOrDefault(one => one.Node == node).Result;
 
     /// <summary>Every node learns of a block a moment after the first, which is no catching up.</summary>
-    private bool IsBelow(int node, Height needed) => course.LagOf(node) > 1
-        && (!course.HasFinalized(node, needed) || Executors[node]?.NextBlock?.Height < needed);
+    private bool IsBelow(int node, Height needed) => recorder.LagOf(node) > 1
+        && (!recorder.HasFinalized(node, needed) || Executors[node]?.NextBlock?.Height < needed);
 }

@@ -20,7 +20,7 @@ public sealed partial record RobustnessStudy(
         worlds[0].Judged.Study.Scenario, metric, worlds,
         [
             .. worlds[0].Judged.Study.Sets.Select(set => new SetInWorlds(set,
-                [.. worlds.Select(world => SetThere.Of(set, metric, world)).OfType<SetThere>()], metric.Criterion)),
+                [.. worlds.Select(variant => SetThere.Of(set, metric, variant)).OfType<SetThere>()], metric.Criterion)),
         ]);
 }
 

@@ -158,7 +158,7 @@ public sealed record VariedAnswer(
     public IReadOnlyList<AnswerThere> Turned => [.. Others.Where(Assumed.Contradicts)];
 
     /// <summary>Undecided model variants that may reverse the verdict.</summary>
-    public IReadOnlyList<AnswerThere> MayTurn => [.. Others.Where(world => world.MayContradict(Assumed, Margin))];
+    public IReadOnlyList<AnswerThere> MayTurn => [.. Others.Where(variant => variant.MayContradict(Assumed, Margin))];
 
     /// <summary>Whether some variant reverses the verdict, or may do so. That fails a command.</summary>
     internal bool IsReversed => Turned.Count > 0 || MayTurn.Count > 0;
@@ -175,7 +175,7 @@ public sealed record VariedAnswer(
     public IReadOnlyList<IGrouping<string, AnswerThere>> ByInfluence =>
     [
         .. Others.GroupBy(other => other.Assumption)
-            .OrderBy(worlds => worlds.Key is Together ? 1 : 0).ThenByDescending(Influence),
+            .OrderBy(variants => variants.Key is Together ? 1 : 0).ThenByDescending(Influence),
     ];
 
     /// <summary>Whether an assumption shifts the result by more than the equivalence margin.</summary>
@@ -189,16 +189,16 @@ public sealed record VariedAnswer(
     [
         .. from end in ((int, string)[])[(-1, "lowest"), (1, "highest")]
            let sign = end.Item1
-           let worlds = (AnswerThere[])
+           let variants = (AnswerThere[])
            [
-               .. from worlds in Others.Where(other => other.IsMoved)
+               .. from variants in Others.Where(other => other.IsMoved)
                       .GroupBy(other => other.Assumption)
-                  let furthest = worlds.MaxBy(world => sign * world.Moved!.Value)!
+                  let furthest = variants.MaxBy(variant => sign * variant.Moved!.Value)!
                   where sign * furthest.Moved!.Value > 0
                   select furthest,
            ]
-           where worlds.Length > 1
-           select (end.Item2, (IReadOnlyList<AnswerThere>)worlds),
+           where variants.Length > 1
+           select (end.Item2, (IReadOnlyList<AnswerThere>)variants),
     ];
 
     /// <summary>
@@ -207,13 +207,13 @@ public sealed record VariedAnswer(
     /// </summary>
     public (Estimate Low, Estimate High) RangeOf(IEnumerable<AnswerThere> worlds)
     {
-        Estimate[] figures = [.. worlds.Append(Assumed).Select(world => world.Figure).OfType<Estimate>()];
+        Estimate[] figures = [.. worlds.Append(Assumed).Select(variant => variant.Figure).OfType<Estimate>()];
         return (figures.MinBy(figure => figure.Value)!, figures.MaxBy(figure => figure.Value)!);
     }
 
     /// <summary>An assumption's largest significant shift.</summary>
-    private static double Influence(IEnumerable<AnswerThere> worlds) =>
-        worlds.Max(world => world.IsMoved ? Math.Abs(world.Moved!.Value) : 0);
+    private static double Influence(IEnumerable<AnswerThere> variants) =>
+        variants.Max(variant => variant.IsMoved ? Math.Abs(variant.Moved!.Value) : 0);
 }
 
 /// <summary>A scenario's runs under one model variant.</summary>

@@ -49,10 +49,10 @@ public sealed partial record RobustnessStudy
     public double FarthestBehind(SetInWorlds set)
     {
         int sign = Metric.Criterion.IsHigherGood is true ? -1 : 1;
-        return Worlds.Max(world => Sets.Max(other => sign * (ValueOf(set, world) - ValueOf(other, world))) ?? 0);
+        return Worlds.Max(variant => Sets.Max(other => sign * (ValueOf(set, variant) - ValueOf(other, variant))) ?? 0);
 
-        double? ValueOf(SetInWorlds one, JudgedThere world) =>
-            one.There.FirstOrDefault(there => there.World == world)?.Figure.Estimate is { } figure
+        double? ValueOf(SetInWorlds one, JudgedThere variant) =>
+            one.There.FirstOrDefault(there => there.World == variant)?.Figure.Estimate is { } figure
                 ? Metric.Criterion.Compared(new Bounded(figure.Value)).Value
                 : null;
     }

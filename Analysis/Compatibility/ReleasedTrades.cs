@@ -20,16 +20,16 @@ public sealed partial record Trades
         return metrics.Length < 2 ? null : new Trades(
             [.. metrics.Select(metric => $"{metric.Metric.Called} ({metric.Metric.Unit})")],
             [.. metrics.Select(metric => metric.Margin)],
-            [.. judged.Worlds.Select(world => MetricFormatter.Heading(world.Condition))],
+            [.. judged.Worlds.Select(condition => MetricFormatter.Heading(condition.Condition))],
             [
                 .. judged.Study.Sets.Select(set => new TradePoint(set, told(set),
                     set == taken && tune.Overall.Decision.PlaceOf(set).HarmKinds is [],
                     tune.Overall.Decision.PlaceOf(set).Place >= SetPlace.Beaten,
-                    [.. judged.Worlds.Select(world => metrics.Select(metric =>
-                        PlaceOf(world.Judged, world.Judged.Find(metric.Metric)!, set)).ToArray())])
+                    [.. judged.Worlds.Select(condition => metrics.Select(metric =>
+                        PlaceOf(condition.Judged, condition.Judged.Find(metric.Metric)!, set)).ToArray())])
                 {
-                    IsCensored = [.. judged.Worlds.Select(world => world.Judged.Primary.Any(one =>
-                        world.Judged.FigureOf(one, set)?.Estimate is { Bound: not Bound.None }))],
+                    IsCensored = [.. judged.Worlds.Select(condition => condition.Judged.Primary.Any(one =>
+                        condition.Judged.FigureOf(one, set)?.Estimate is { Bound: not Bound.None }))],
                 }),
             ]);
     }

@@ -23,20 +23,20 @@ public sealed record TuneStudy(IReadOnlyList<JudgedThere> Worlds, IReadOnlyList<
     public static TuneStudy Of(JudgedStudy judged)
     {
         judged = judged.WithDefaultMetric();
-        JudgedThere[] worlds = [.. judged.Worlds];
+        JudgedThere[] conditions = [.. judged.Worlds];
         var decision = Decision.Of(judged);
-        return new TuneStudy(worlds, [.. judged.Study.Sets.Select(Found)]);
+        return new TuneStudy(conditions, [.. judged.Study.Sets.Select(Found)]);
 
         FoundSet Found(string name, int set)
         {
-            Contrast[] aims = [.. Contrast.Between(worlds, name, judged.Study.Sets[0],
+            Contrast[] aims = [.. Contrast.Between(conditions, name, judged.Study.Sets[0],
                 there => there.Metrics.Take(there.Decisive))];
             AimThere[] Where(Func<Contrast, bool> holds) => [.. aims.Where(holds).Select(aim =>
                 new AimThere(MetricCatalogue.Named(aim.Metric), aim.Condition) { IsShown = aim.IsSignificant })];
             SetPlace place = decision.PlaceOf(name).Place;
             return new FoundSet(name, place >= SetPlace.BreaksLimit,
                 place is SetPlace.Beaten ? decision.Ranking.First(other => decision.Beats(other.Set, name)).Set : null,
-                Where(aim => aim.IsGain), Where(aim => aim.IsCost || aim.IsSuspect), Behind(worlds, name))
+                Where(aim => aim.IsGain), Where(aim => aim.IsCost || aim.IsSuspect), Behind(conditions, name))
             {
                 Ahead = Where(aim => !aim.IsGain && TuneEvaluation.MayGain(aim)),
                 Rare = judged.Shortlist?.Sets[set].Rare ?? [],
@@ -70,8 +70,8 @@ public sealed record TuneStudy(IReadOnlyList<JudgedThere> Worlds, IReadOnlyList<
     /// <remarks>
     /// Split into two methods, as overload resolution would compile nested Sum and Min lambdas over a thousand times.
     /// </remarks>
-    private static double Behind(JudgedThere[] worlds, string set) =>
-        worlds.Select(world => Behind(world.Judged, set)).Sum();
+    private static double Behind(JudgedThere[] conditions, string set) =>
+        conditions.Select(condition => Behind(condition.Judged, set)).Sum();
 
     private static double Behind(JudgedStudy there, string set) =>
         there.Metrics.Take(there.Decisive).Where(metric => metric is { Margin: > 0, Criterion.IsHigherGood: not null })

@@ -11,12 +11,12 @@ internal sealed record ChangeGaps(int Missed, int Refused, int Undone)
         numbers is [var missed, var refused, var undone, ..] ? new((int)missed, (int)refused, (int)undone) : null;
 
     /// <summary>Counts the nodes; null if all got and kept every change.</summary>
-    public static ChangeGaps? In(RecordedTimeline course)
+    public static ChangeGaps? In(RecordedTimeline timeline)
     {
         ChangeGaps gaps = new(Nodes(ConfigOutcome.Missed), Nodes(ConfigOutcome.Refused), Nodes(ConfigOutcome.Undone));
         return gaps is (0, 0, 0) ? null : gaps;
 
-        int Nodes(ConfigOutcome outcome) => course.Events
+        int Nodes(ConfigOutcome outcome) => timeline.Events
             .Where(one => one.Kind is LandmarkKind.ConfigSet && RecordedTimeline.ConfigOf(one).Outcome == outcome)
             .DistinctBy(one => one.Node).Count();
     }

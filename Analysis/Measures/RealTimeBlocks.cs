@@ -11,10 +11,10 @@ internal sealed record RealTimeBlocks(SimTime From, SimTime Activation, SimTime 
     public static RealTimeBlocks? Of(Measurement run, RunSpec spec)
     {
         if (spec.Upgrade?.RealTime is not { Boundary.Value: var height } around) return null;
-        if (RecordedTimeline.Of(run.Course) is not { } course) return null;
+        if (RecordedTimeline.Of(run.Course) is not { } timeline) return null;
         return new(Reached(height - Math.Min(height, around.Before)), Reached(height), Reached(height + around.After));
 
-        SimTime Reached(ulong block) => course.Finalized.Steps.Where(one => one.Value >= (long)block)
-            .Select(one => StepSeries.Time(one.At)).FirstOrDefault(course.EndedAt);
+        SimTime Reached(ulong block) => timeline.Finalized.Steps.Where(one => one.Value >= (long)block)
+            .Select(one => StepSeries.Time(one.At)).FirstOrDefault(timeline.EndedAt);
     }
 }

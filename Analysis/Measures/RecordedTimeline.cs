@@ -52,21 +52,21 @@ internal sealed class RecordedTimeline
     {
         if (packed is not [Version or VersionWithExecutions, ..]) return null;
         using BinaryReader bytes = new(new MemoryStream(packed, 1, packed.Length - 1));
-        RecordedTimeline course = new() { EndedAt = new SimTime(bytes.Read7BitEncodedInt64()) };
+        RecordedTimeline timeline = new() { EndedAt = new SimTime(bytes.Read7BitEncodedInt64()) };
         long at = 0;
         for (int left = bytes.Read7BitEncodedInt(); left > 0; left--)
         {
             at += bytes.Read7BitEncodedInt64();
-            course.Events.Add(new TimelineEvent(
+            timeline.Events.Add(new TimelineEvent(
                 new SimTime(at), (LandmarkKind)bytes.ReadByte(), bytes.Read7BitEncodedInt(),
                 bytes.Read7BitEncodedInt64(), unchecked((ulong)bytes.Read7BitEncodedInt64())));
         }
 
-        foreach (StepSeries series in course.Series) series.Read(bytes);
+        foreach (StepSeries series in timeline.Series) series.Read(bytes);
         int processes = packed[0] is VersionWithExecutions ? bytes.Read7BitEncodedInt() : 0;
-        for (; processes > 0; processes--) course.Executions.Add(ExecutedHeights.Read(bytes));
-        while (bytes.BaseStream.Position < bytes.BaseStream.Length) course.Texts.Add(bytes.ReadString());
-        return course;
+        for (; processes > 0; processes--) timeline.Executions.Add(ExecutedHeights.Read(bytes));
+        while (bytes.BaseStream.Position < bytes.BaseStream.Length) timeline.Texts.Add(bytes.ReadString());
+        return timeline;
     }
 
     /// <summary>A planned pause as a landmark's value: its milliseconds, and its role in the lowest byte.</summary>

@@ -53,9 +53,9 @@ internal sealed class HealthObserver : IMeter
     public OverloadWatch? Backlogs { get; }
 
     /// <summary>Connects the run's other meters.</summary>
-    public void Use(ConsensusObserver consensus, PipelineObserver? transactions, CourseRecorder course)
+    public void Use(ConsensusObserver consensus, PipelineObserver? transactions, CourseRecorder recorder)
     {
-        lags.Use(course);
+        lags.Use(recorder);
         schedule = consensus.Schedule;
         pipeline = transactions;
         pipeline?.Transactions.Excused = pauses.Within;

@@ -29,10 +29,10 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
     private readonly LinkFault[] linkFaults = spec.LinkFaults.Joined();
     private readonly Queue<Gaps> samples = new();
 
-    private CourseRecorder course = null!;
+    private CourseRecorder recorder = null!;
     private SimTime due;
 
-    public void Use(CourseRecorder heights) => course = heights;
+    public void Use(CourseRecorder heights) => recorder = heights;
 
     /// <summary>Handles a newly finalized height.</summary>
     public void Sample(SimTime at)
@@ -40,7 +40,7 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
         if (at < due) return;
         due = at + Interval;
         long[] lags = samples.Count >= KeptSamples ? samples.Dequeue().Lags : new long[spec.Nodes.Count];
-        for (int node = 0; node < lags.Length; node++) lags[node] = course.LagOf(node);
+        for (int node = 0; node < lags.Length; node++) lags[node] = recorder.LagOf(node);
         samples.Enqueue(new Gaps(at, lags));
     }
 
@@ -48,7 +48,7 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
     public IEnumerable<string> Stuck(SimTime end, SimTime finalizedAt) =>
         from node in Enumerable.Range(0, spec.Upgrade is null ? spec.Nodes.Count : 0)
         let random = spec.Outages is { } outages && outages.Nodes.Contains(node) ? outages.Lasting : SimDuration.Zero
-        where course.IsMember(node) && offline.Open(node) is { } down && down.From + Patience + random < finalizedAt
+        where recorder.IsMember(node) && offline.Open(node) is { } down && down.From + Patience + random < finalizedAt
             && !nodeFaults.Any(fault => fault.Nodes.Contains(node) && fault.Effect.KeepsAway
                 && fault.During.From + Patience < end && fault.During.LastsUntil(end))
         select spec.Nodes[node].Name;
@@ -57,11 +57,11 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
     {
         int[] executors = [.. Enumerable.Range(0, spec.Nodes.Count)
             .Where(node => spec.Pipeline is not null && spec.Nodes[node].Role is Role.Execution)];
-        bool allLag = executors.All(node => course.LagOf(node) >= Far);
+        bool allLag = executors.All(node => recorder.LagOf(node) >= Far);
         return
             from node in Enumerable.Range(0, spec.Nodes.Count)
-            let lag = course.LagOf(node)
-            where lag >= Far && course.IsMember(node) && Before(end, WorksSince(node, end)) is { } before
+            let lag = recorder.LagOf(node)
+            where lag >= Far && recorder.IsMember(node) && Before(end, WorksSince(node, end)) is { } before
                 && Persists(lag, before.Lags[node], end - before.At) && !HasBegunToCatchUp(node, lag, end)
             select new LaggingNode(spec.Nodes[node].Name, lag, allLag && executors.Contains(node));
     }
@@ -69,7 +69,7 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
     /// <summary>Whether a node's gap has grown of late, although it could have caught up. The gap may be small.
     /// </summary>
     public bool FallsBehind(int node, SimTime end) =>
-        Before(end, WorksSince(node, end)) is { } before && course.LagOf(node) > before.Lags[node];
+        Before(end, WorksSince(node, end)) is { } before && recorder.LagOf(node) > before.Lags[node];
 
     /// <summary>Whether a node gains fast at the end, as a joiner does once it has its first collections.</summary>
     private bool HasBegunToCatchUp(int node, long lag, SimTime end) =>

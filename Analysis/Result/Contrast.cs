@@ -291,9 +291,9 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     }
 
     /// <summary>Compares two sets in the selected metrics, under every condition or variant.</summary>
-    internal static IEnumerable<Contrast> Between(IEnumerable<JudgedThere> worlds, string set, string reference,
+    internal static IEnumerable<Contrast> Between(IEnumerable<JudgedThere> conditions, string set, string reference,
         Func<JudgedStudy, IEnumerable<JudgedMetric>> metrics) =>
-        from there in worlds
+        from there in conditions
         let at = there.Judged.IndexOf(set)
         let other = there.Judged.IndexOf(reference)
         from metric in metrics(there.Judged)

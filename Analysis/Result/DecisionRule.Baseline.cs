@@ -5,7 +5,7 @@ internal sealed partial class DecisionRule
 {
     /// <summary>The baseline or, if that does not compete, the first set that does.</summary>
     private string Incumbent =>
-        field ??= worlds[0].Judged.Study.Sets.Prepend(Baseline).FirstOrDefault(sets.Contains, Baseline);
+        field ??= conditions[0].Judged.Study.Sets.Prepend(Baseline).FirstOrDefault(sets.Contains, Baseline);
 
     /// <summary>An unconfirmed limit is not enough, as the baseline may well meet it.</summary>
     private bool IsIncumbentRuledOut => Exclusion(Incumbent) >= SetPlace.BreaksLimit;
@@ -16,7 +16,7 @@ internal sealed partial class DecisionRule
         if (beats.Contains((set, Incumbent))) return true;
         // The runs of a set that never settled, or did not finish its rollout, do not show that it is any better.
         if (unfinished.Contains(set) || stuck.Contains(set)) return false;
-        return IsIncumbentRuledOut && !worlds.Any(there => there.Judged.LacksPeriod(set));
+        return IsIncumbentRuledOut && !conditions.Any(there => there.Judged.LacksPeriod(set));
     }
 
     private static bool IsAheadWithoutLoss(Contrast[] aims) =>

@@ -12,7 +12,7 @@ namespace FlowSim.Analysis.Result;
 /// comparisons.</remarks>
 internal sealed partial class DecisionRule
 {
-    private readonly IReadOnlyList<JudgedThere> worlds;
+    private readonly IReadOnlyList<JudgedThere> conditions;
     private readonly Shortlist? limits;
     private readonly HarmComparison harms;
 
@@ -34,16 +34,16 @@ internal sealed partial class DecisionRule
     private readonly HashSet<(string Set, string Other)> ahead = [];
 
     /// <summary>Determines which sets beat which.</summary>
-    /// <param name="worlds">The sets in each condition or model variant.</param>
+    /// <param name="conditions">The sets in each condition or model variant.</param>
     /// <param name="limits">The results of the limit checks; null without limits.</param>
     /// <param name="competes">Which sets take part; null for all. The verdicts on their pairs stay the same.</param>
-    public DecisionRule(IReadOnlyList<JudgedThere> worlds, Shortlist? limits, Func<string, bool>? competes = null)
+    public DecisionRule(IReadOnlyList<JudgedThere> conditions, Shortlist? limits, Func<string, bool>? competes = null)
     {
-        this.worlds = worlds;
+        this.conditions = conditions;
         this.limits = limits;
-        Baseline = worlds[0].Judged.Study.Sets[0];
-        harms = new HarmComparison(worlds);
-        string[] competing = [.. worlds[0].Judged.Study.Sets.Where(competes ?? (_ => true))];
+        Baseline = conditions[0].Judged.Study.Sets[0];
+        harms = new HarmComparison(conditions);
+        string[] competing = [.. conditions[0].Judged.Study.Sets.Where(competes ?? (_ => true))];
         sets = [.. competing.OrderBy(set => competing.Any(other => FailsMore(set, other))).ThenBy(Behind)
             .ThenBy(IsUnranked).ThenBy(MissingEstimates).ThenBy(CountFaster).ThenBy(RunsWithSymptoms)];
         disqualified =
@@ -67,8 +67,9 @@ internal sealed partial class DecisionRule
             }
         }
 
-        string[] SetsWhere(Func<SetOfRuns, Criteria, bool> holds) => [.. competing.Intersect(worlds.SelectMany(there =>
-            there.Judged.Groups.Where(set => holds(set, there.Judged.Criteria)).Select(set => set.Name)))];
+        string[] SetsWhere(Func<SetOfRuns, Criteria, bool> holds) => [.. competing.Intersect(
+            conditions.SelectMany(there => there.Judged.Groups.Where(set => holds(set, there.Judged.Criteria)))
+                .Select(set => set.Name))];
     }
 
     /// <summary>The set that several winners must each beat, and with which the decision compares its leader.
@@ -137,7 +138,7 @@ internal sealed partial class DecisionRule
                    select (set, harm),
             ],
             FalseGains = [.. FalseGains(front, eligible).OrderByDescending(aim => aim.Size)],
-            FewestSeeds = worlds[0].Judged.FewestSeeds,
+            FewestSeeds = conditions[0].Judged.FewestSeeds,
             Leads = new(() => [.. Leads(ranking)]),
         };
 
@@ -153,7 +154,7 @@ internal sealed partial class DecisionRule
             .Where(set => !sets.Any(other => FailsMore(set, other)))];
         if (able is []) able = [.. ranking.Where(one => one.Place < SetPlace.Halts).Select(one => one.Set)];
         string[] ruledOut = [.. sets.Except(able)];
-        return from there in worlds
+        return from there in conditions
                from metric in there.Judged.Deciding
                let ordered = able.OrderBy(set => (Lacks(there, metric, set), Behind(there, metric, set)))
                    .ThenBy(set => Faster(there, metric, set).Count())
@@ -183,7 +184,8 @@ internal sealed partial class DecisionRule
         if (pairs.Any(IsOneSided) || front.Any(set => Trails(set, eligible))) return DecisionOutcome.Inconclusive;
         if (falseGains is not []) return WithoutWinner(falseGains, pairs);
         if (front.All(BeatsIncumbent)) return DecisionOutcome.Winner;
-        if (front.Any(set => worlds.Any(there => there.Judged.LacksPeriod(set)))) return DecisionOutcome.Inconclusive;
+        if (front.Any(set => conditions.Any(there => there.Judged.LacksPeriod(set))))
+            return DecisionOutcome.Inconclusive;
         // If only some of the leaders beat the baseline, "equivalent" would hide that a change pays.
         if (pairs.All(AreEqual) && !front.Any(BeatsIncumbent)) return DecisionOutcome.Equivalent;
         return WithoutWinner(pairs.SelectMany(aims => aims), pairs);
@@ -217,16 +219,16 @@ internal sealed partial class DecisionRule
         : set.Place;
 
     /// <summary>Whether a set has halted runs, and trails another set when those runs get worst-case values.</summary>
-    private bool Trails(string set, string[] eligible) => worlds.Any(there => IsCutShort(there, set))
+    private bool Trails(string set, string[] eligible) => conditions.Any(there => IsCutShort(there, set))
         && eligible.Any(other => beats.Contains((other, set))
             || (double.IsPositiveInfinity(Behind(set)) && double.IsFinite(Behind(other)))
             || (Aims(other, set) is var aims && aims.Any(aim => aim.AtWorst.Sign > 0)
                 && !aims.Any(aim => aim.IsCost || aim.IsSuspect)));
 
-    private int MissingEstimates(string set) => worlds.Sum(there => there.Judged.Metrics.Take(there.Judged.Decisive)
+    private int MissingEstimates(string set) => conditions.Sum(there => there.Judged.Metrics.Take(there.Judged.Decisive)
         .Count(metric => there.Judged.FigureOf(metric, set)?.Estimate is null));
 
-    private int RunsWithSymptoms(string set) => worlds.Sum(there => there.Judged.IndexOf(set) is >= 0 and var at
+    private int RunsWithSymptoms(string set) => conditions.Sum(there => there.Judged.IndexOf(set) is >= 0 and var at
         ? there.Judged.Groups[at].Runs.Count(run => run[HealthObserver.Symptoms.Name] > 0)
         : 0);
 
@@ -234,16 +236,16 @@ internal sealed partial class DecisionRule
 
     /// <summary>Whether a set lacks a period that the other has. It might be worse there.</summary>
     private bool SettlesLater(string set, string other) =>
-        worlds.Any(there => there.Judged.LacksPeriod(set) && !there.Judged.LacksPeriod(other));
+        conditions.Any(there => there.Judged.LacksPeriod(set) && !there.Judged.LacksPeriod(other));
 
-    private bool IsUntested(string set) => worlds.Any(there => there.Judged.IsUntested(set));
+    private bool IsUntested(string set) => conditions.Any(there => there.Judged.IsUntested(set));
 
     private static bool IsCutShort(JudgedThere there, string set) =>
         there.Judged.IndexOf(set) is >= 0 and var at && there.Judged.Groups[at].Runs.Any(CensoredValues.IsHalted);
 
     /// <remarks>A latency is measured if any of its ranking periods is.</remarks>
     private IEnumerable<string> Unmeasured() =>
-        (from there in worlds
+        (from there in conditions
          from metric in there.Judged.Deciding
          let name = metric.Metric.Name
          select (Asked: there.Judged.Criteria.IsPrimary(name) ? name : PeriodMetrics.Plain(name), Metric: metric))
@@ -279,7 +281,7 @@ internal sealed partial class DecisionRule
 
     private Contrast[] Aims(string set, string other) =>
         IsUntested(set) || IsUntested(other) ? [] :
-        [.. Contrast.Between(worlds, set, other, judged => judged.Metrics.Take(judged.Decisive))];
+        [.. Contrast.Between(conditions, set, other, judged => judged.Metrics.Take(judged.Decisive))];
 
     /// <summary>Why a set is not eligible; null if it is.</summary>
     public SetPlace? Exclusion(string set)
@@ -287,11 +289,11 @@ internal sealed partial class DecisionRule
         if (IsUntested(set)) return SetPlace.MissingRuns;
         SetStanding? standing = limits?.Sets.FirstOrDefault(one => one.Set == set);
         // A halt excludes a set even if all sets halt, as its metrics cover only the time before the halt.
-        if (worlds.Any(there => Halts(there, set))) return SetPlace.Halts;
+        if (conditions.Any(there => Halts(there, set))) return SetPlace.Halts;
         if (disqualified.Contains(set)) return SetPlace.SealsIncorrectly;
-        if (standing is { IsOut: true } || worlds.Any(there => there.Out.Contains(set)))
+        if (standing is { IsOut: true } || conditions.Any(there => there.Out.Contains(set)))
             return SetPlace.BreaksLimit;
-        if (worlds.Any(there =>
+        if (conditions.Any(there =>
             (there.Judged.FigureOf(there.Judged.Metrics[0], set)?.Runs ?? 0) < there.Judged.Study.Seeds))
             return SetPlace.MissingRuns;
         return standing is { IsIn: false } ? SetPlace.LimitUnconfirmed : null;
@@ -309,7 +311,7 @@ internal sealed partial class DecisionRule
     /// A set's ranking score: its point estimates in equivalence margins, summed over primary metrics and conditions;
     /// lower is better.
     /// </summary>
-    private double Behind(string set) => worlds.Sum(there => there.Judged.Metrics.Take(there.Judged.Decisive)
+    private double Behind(string set) => conditions.Sum(there => there.Judged.Metrics.Take(there.Judged.Decisive)
         .Where(metric => !metric.Others.Any(other => other.IsCostOfChange)).Sum(metric => Behind(there, metric, set)));
 
     /// <summary>One term of that score. A set that lacks a metric, or that it does not rank, ties with the worst of the
@@ -341,9 +343,9 @@ internal sealed partial class DecisionRule
     }
 
     private int CountFaster(string set) =>
-        worlds.Sum(there => there.Judged.Deciding.Sum(metric => Faster(there, metric, set).Count()));
+        conditions.Sum(there => there.Judged.Deciding.Sum(metric => Faster(there, metric, set).Count()));
 
     /// <summary>Whether no primary metric ranks a set.</summary>
-    private bool IsUnranked(string set) => worlds.All(there =>
+    private bool IsUnranked(string set) => conditions.All(there =>
         there.Judged.Metrics.Take(there.Judged.Decisive).All(metric => there.Judged.IsUnranked(set, metric)));
 }

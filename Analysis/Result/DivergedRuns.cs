@@ -8,15 +8,15 @@ internal sealed class DivergedRuns
 {
     public static readonly DivergedRuns None = new([], []);
 
-    private readonly (JudgedThere There, JudgedMetric Share)[] worlds;
+    private readonly (JudgedThere There, JudgedMetric Share)[] conditions;
 
-    private DivergedRuns((JudgedThere There, JudgedMetric Share)[] worlds, IEnumerable<(string, string)> listed)
+    private DivergedRuns((JudgedThere There, JudgedMetric Share)[] conditions, IEnumerable<(string, string)> listed)
     {
-        this.worlds = worlds;
+        this.conditions = conditions;
         Listed = [.. listed.SelectMany(Everywhere).OfType<Contrast>()];
 
         IEnumerable<Contrast?> Everywhere((string Set, string Reference) pair) =>
-            worlds.Select(world => Between(pair.Set, pair.Reference, world.There.Name));
+            conditions.Select(condition => Between(pair.Set, pair.Reference, condition.There.Name));
     }
 
     /// <summary>Each set against the baseline, and the last level of each swept series against its first.</summary>
@@ -26,7 +26,7 @@ internal sealed class DivergedRuns
 
     /// <summary>The same verdicts under the labels of the sets.</summary>
     public DivergedRuns Labelled(Func<Contrast, Contrast> label, Func<string, string> setOf) =>
-        new(worlds, []) { Listed = [.. Listed.Select(label)], SetOf = name => SetOf(setOf(name)) };
+        new(conditions, []) { Listed = [.. Listed.Select(label)], SetOf = name => SetOf(setOf(name)) };
 
     public static DivergedRuns Of(ScenarioResult result, JudgedStudy judged)
     {
@@ -47,9 +47,9 @@ internal sealed class DivergedRuns
     /// <param name="condition">Null for the base case.</param>
     public Contrast? Between(string set, string reference, string? condition = null)
     {
-        int at = Array.FindIndex(worlds, one => condition?.Equals(one.There.Name) ?? true);
+        int at = Array.FindIndex(conditions, one => condition?.Equals(one.There.Name) ?? true);
         if (at < 0) return null;
-        (JudgedThere there, JudgedMetric share) = worlds[at];
+        (JudgedThere there, JudgedMetric share) = conditions[at];
         var contrast = Contrast.Of(there, share, there.Judged.IndexOf(SetOf(set)),
             there.Judged.IndexOf(SetOf(reference)));
         if (contrast is null or { Verdict: Claim.NotMeasured }) return null;

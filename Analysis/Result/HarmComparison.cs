@@ -12,16 +12,16 @@ internal sealed class HarmComparison
     /// <summary>The harms that can spare a set downtime.</summary>
     private static readonly Harm[] Failures = [Harm.CalledOff, Harm.IncorrectSeal];
 
-    private readonly IReadOnlyList<JudgedThere> worlds;
+    private readonly IReadOnlyList<JudgedThere> conditions;
     private readonly ILookup<string, Measurement> runs;
     private readonly Dictionary<(string Set, Harm Kind), double> failures = [];
 
-    public HarmComparison(IReadOnlyList<JudgedThere> worlds)
+    public HarmComparison(IReadOnlyList<JudgedThere> conditions)
     {
-        this.worlds = worlds;
-        runs = worlds.SelectMany(there => there.Judged.Runs).ToLookup(run => run.Key.Set);
+        this.conditions = conditions;
+        runs = conditions.SelectMany(there => there.Judged.Runs).ToLookup(run => run.Key.Set);
         if (!IsPrimary(WindowMetrics.Downtime)) return;
-        foreach (SetOfRuns set in worlds.SelectMany(there => there.Judged.Groups))
+        foreach (SetOfRuns set in conditions.SelectMany(there => there.Judged.Groups))
         {
             // Skip runs of probability-weighted conditions, which have no downtime value. TermsOf includes them through
             // their base-case run.
@@ -59,10 +59,10 @@ internal sealed class HarmComparison
         });
 
     private bool IsPrimary(MetricDefinition metric) =>
-        worlds[0].Judged.Metrics.Take(worlds[0].Judged.Decisive).Any(one => one.Metric == metric);
+        conditions[0].Judged.Metrics.Take(conditions[0].Judged.Decisive).Any(one => one.Metric == metric);
 
     private IEnumerable<int> ExcessBySeed(string set, string rival) =>
-        from there in worlds
+        from there in conditions
         from pair in RunsOf(there, set).Join(RunsOf(there, rival), run => run.Key.Seed, run => run.Key.Seed,
             (own, other) => (own.Key.Seed, Excess: Seals(own) - Seals(other)))
         group pair.Excess by pair.Seed into seed

@@ -64,8 +64,8 @@ public sealed record RobustnessResult(
     public static RobustnessResult Of(
         IReadOnlyList<JudgedThere> worlds, IReadOnlyList<string> tested, IReadOnlyList<string> among)
     {
-        MetricDefinition[] metrics = JudgedStudy.DecidingIn([.. worlds.Select(world => world.Judged)]);
-        return new(tested, [.. worlds.Select(world => RobustnessCase.Of(world, among, metrics))],
+        MetricDefinition[] metrics = JudgedStudy.DecidingIn([.. worlds.Select(variant => variant.Judged)]);
+        return new(tested, [.. worlds.Select(variant => RobustnessCase.Of(variant, among, metrics))],
         [
             .. from metric in metrics
                where metric.Criterion.IsHigherGood is not null
@@ -98,11 +98,11 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
 
     /// <param name="ranking">The metrics that rank the sets in any case. Their periods follow the primary metrics.
     /// </param>
-    internal static RobustnessCase Of(JudgedThere world, IReadOnlyList<string> among, MetricDefinition[] ranking)
+    internal static RobustnessCase Of(JudgedThere variant, IReadOnlyList<string> among, MetricDefinition[] ranking)
     {
-        JudgedStudy judged = world.Judged;
-        Decision decision = new DecisionRule([world], null, set => among.Contains(set)).Decide();
-        return new RobustnessCase(world.Name, world.Condition, world.Instead.Length == 0 ? null : world.Instead,
+        JudgedStudy judged = variant.Judged;
+        Decision decision = new DecisionRule([variant], null, set => among.Contains(set)).Decide();
+        return new RobustnessCase(variant.Name, variant.Condition, variant.Instead.Length == 0 ? null : variant.Instead,
             decision.Outcome, decision.Winners,
             [
                 .. from set in decision.Ranking
@@ -119,7 +119,7 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
                    from set in among
                    let figure = judged.FigureOf(metric, set)
                    where figure is not null
-                   select MetricEstimate.Of(figure, metric.Metric, world.Condition),
+                   select MetricEstimate.Of(figure, metric.Metric, variant.Condition),
             ])
         {
             IsUntested = among.Any(judged.IsUntested),
@@ -128,7 +128,7 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
                 : string.Join(' ', judged.Runs.Select(run => run.Digest)),
         };
 
-        Contrast Defeat(string set) => Contrast.Between([world],
+        Contrast Defeat(string set) => Contrast.Between([variant],
                 decision.Ranking.First(other => decision.Beats(other.Set, set)).Set, set,
                 there => there.Metrics.Take(there.Decisive))
             .Where(aim => aim.Prevails).MaxBy(aim => aim.Size)!;

@@ -85,7 +85,8 @@ public sealed record SensitivityAnswer(string Metric, string Unit, string Set, s
     {
         MetricDefinition metric = answer.Question.Metric;
         return new SensitivityAnswer(metric.Name, metric.Unit, answer.Question.Set, answer.Question.Baseline,
-            answer.Margin, Effect(answer.Assumed), [.. answer.ByInfluence.SelectMany(worlds => worlds).Select(Effect)])
+            answer.Margin, Effect(answer.Assumed),
+            [.. answer.ByInfluence.SelectMany(variants => variants).Select(Effect)])
         {
             MostInfluential = answer.ByInfluence is [var first, ..] && answer.Matters(first) ? first.Key : null,
         };

@@ -47,7 +47,7 @@ public static class SetEvaluation
     {
         bool hasDefault = judged is { Decisive: 0, Shortlist: not null };
         if (hasDefault) judged = judged.WithDefaultMetric();
-        IReadOnlyList<JudgedThere> worlds = judged.Worlds;
+        IReadOnlyList<JudgedThere> conditions = judged.Worlds;
         IReadOnlyList<string> sets = judged.Study.Sets;
         string[] primary = [.. judged.Primary.Select(metric => metric.Metric.Name)];
         // Problems counts the symptoms.
@@ -55,9 +55,9 @@ public static class SetEvaluation
             .Where(limit => !limit.IsOnSymptoms()).Select(limit => limit.Metric.Name) ?? []];
         bool isOfCruise = !judged.IsOfUpgrade && CruiseMetrics.AreAsked(primary, limited);
         IEnumerable<string> cruise = CruiseMetrics.All.Where(metric =>
-            isOfCruise && worlds.Any(there => there.Judged.Runs.Any(run => run[metric] is not null)));
+            isOfCruise && conditions.Any(there => there.Judged.Runs.Any(run => run[metric] is not null)));
         Measurement[] stepped = judged.IsOfUpgrade ? []
-            : [.. worlds.SelectMany(there => there.Judged.Runs).Where(run => run.Health?.Load is not null)];
+            : [.. conditions.SelectMany(there => there.Judged.Runs).Where(run => run.Health?.Load is not null)];
         IEnumerable<string> load = LoadObserver.Shown.Where(metric => stepped.Any(run => run[metric] is not null));
         if (stepped.Any(run => run.Health!.Drops is not null)) load = load.Append(LossMetrics.Dropped.Name);
         string[] key = [.. cruise.Union([.. primary, .. limited, .. load])];
@@ -66,7 +66,7 @@ public static class SetEvaluation
         wanted.UnionWith([.. wanted.Select(PeriodMetrics.Plain)]);
         IEnumerable<MetricDefinition> estimated = InOrder(judged, wanted).Select(one => one.Metric)
             .Where(metric => !RunPeriods.Has(metric.Name)).Concat(PeriodMetrics.All.Intersect(
-                worlds.SelectMany(there => there.Judged.Metrics, (_, one) => one.Metric)));
+                conditions.SelectMany(there => there.Judged.Metrics, (_, one) => one.Metric)));
         CommitteeResult[]? committees = CommitteeResult.Of(judged);
         Decision? decision = sets.Count > 1 && judged.Decisive > 0 && committees is null ? Decision.Of(judged) : null;
         if (isOfCruise && decision is not null)
@@ -77,21 +77,23 @@ public static class SetEvaluation
             Seeds = judged.Study.Seeds,
             Runs = RunsOf(judged),
             Sets = sets,
-            Conditions = [.. worlds.Select(there => there.Name)],
+            Conditions = [.. conditions.Select(there => there.Name)],
             PrimaryMetrics = primary,
             RankingMetrics =
-                [.. JudgedStudy.DecidingIn([.. worlds.Select(there => there.Judged)]).Select(metric => metric.Name)],
+                [.. JudgedStudy.DecidingIn([.. conditions.Select(there => there.Judged)])
+                    .Select(metric => metric.Name)],
             Decides = judged.Criteria.Decides,
             KeyMetrics = key,
             IsOfCruiseControl = isOfCruise,
             HasDefaultMetric = hasDefault,
             Decision = decision,
             Committees = committees,
-            Drawbacks = decision is null ? [] : [.. DrawbacksOf(worlds, decision)],
+            Drawbacks = decision is null ? [] : [.. DrawbacksOf(conditions, decision)],
             Limits = [.. judged.Shortlist?.Sets.SelectMany(LimitResult.Of) ?? []],
-            Estimates = [.. estimated.SelectMany(metric => EstimatesOf(worlds, metric))],
+            Estimates = [.. estimated.SelectMany(metric => EstimatesOf(conditions, metric))],
             ClientFinality = wanted.Any(ClientLatencies.Has)
-                ? [.. EstimatesOf(worlds, ClientLatencies.Finality).Select(one => one with { VersusBaseline = null })]
+                ? [.. EstimatesOf(conditions, ClientLatencies.Finality)
+                    .Select(one => one with { VersusBaseline = null })]
                 : [],
             Contrasts = decision is null ? [] : [.. ContrastsOf(judged, [decision.Ranking[0].Set], sets)],
             Assumptions = judged.Assumed,
@@ -136,8 +138,8 @@ public static class SetEvaluation
     /// <summary>The same ranking, with the gains and drawbacks of its leaders from another baseline.</summary>
     internal static ScenarioResult Versus(ScenarioResult result, JudgedStudy judged, string baseline)
     {
-        IReadOnlyList<JudgedThere> worlds = judged.WithDefaultMetric().Worlds;
-        Decision decision = new DecisionRule(worlds, judged.Shortlist) { Baseline = baseline }.Decide();
+        IReadOnlyList<JudgedThere> conditions = judged.WithDefaultMetric().Worlds;
+        Decision decision = new DecisionRule(conditions, judged.Shortlist) { Baseline = baseline }.Decide();
         if (result.IsOfCruiseControl)
             decision = decision with { Gains = [.. decision.Gains.OrderByDescending(CruiseMetrics.Leads)] };
         string[] sets = [.. result.Sets.Prepend(baseline).Distinct()];
@@ -155,12 +157,12 @@ public static class SetEvaluation
             Drawbacks = [.. DrawbacksOf(few, decision)],
         };
 
-        JudgedThere[] Rejudged(string[] some) => [.. worlds.Where(there => there.Judged.IndexOf(baseline) >= 0)
+        JudgedThere[] Rejudged(string[] some) => [.. conditions.Where(there => there.Judged.IndexOf(baseline) >= 0)
             .Select(there => there with { Judged = there.Judged.Among(some) })];
 
         // A primary metric has the decision's verdict, and a leader's other metrics that of its drawbacks.
         Contrast? Change(MetricEstimate one) =>
-            Among(worlds, one) is { IsPrimary: true } primary ? primary : Among(few, one) ?? Among(all, one);
+            Among(conditions, one) is { IsPrimary: true } primary ? primary : Among(few, one) ?? Among(all, one);
 
         Contrast? Among(IEnumerable<JudgedThere> some, MetricEstimate one) => (
             from there in some
@@ -176,16 +178,16 @@ public static class SetEvaluation
     private static IEnumerable<Contrast> ContrastsOf(
         JudgedStudy judged, IEnumerable<string> leaders, IReadOnlyList<string> sets)
     {
-        IReadOnlyList<JudgedThere> worlds = judged.Worlds;
-        if (leaders.Any() && worlds.Any(there => there.Judged.Metrics.Any(metric => metric.IsPooled)))
+        IReadOnlyList<JudgedThere> conditions = judged.Worlds;
+        if (leaders.Any() && conditions.Any(there => there.Judged.Metrics.Any(metric => metric.IsPooled)))
         {
-            JudgedThere[] pooled = [.. worlds.Select(there => there with { Judged = there.Judged.Pooled })];
+            JudgedThere[] pooled = [.. conditions.Select(there => there with { Judged = there.Judged.Pooled })];
             leaders = leaders.Prepend(Decision.Of(pooled, judged.Shortlist).Ranking[0].Set);
         }
 
         return sets.Select(set => (Set: set, Reference: sets[0]))
             .Union(leaders.SelectMany(leader => sets.Select(other => (Set: leader, Reference: other))))
-            .SelectMany(pair => Contrast.Between(worlds, pair.Set, pair.Reference, Contrasted)).OrderBy(IsOfPeriod);
+            .SelectMany(pair => Contrast.Between(conditions, pair.Set, pair.Reference, Contrasted)).OrderBy(IsOfPeriod);
     }
 
     private static IEnumerable<JudgedMetric> Contrasted(JudgedStudy judged) => judged.Primary.Union(judged.Deciding);
@@ -219,10 +221,10 @@ public static class SetEvaluation
             : 0;
 
     internal static IEnumerable<MetricEstimate> EstimatesOf(
-        IReadOnlyList<JudgedThere> worlds, MetricDefinition metric)
+        IReadOnlyList<JudgedThere> conditions, MetricDefinition metric)
     {
-        SetOfRuns[] calm = worlds[0].Judged.Groups;
-        foreach (JudgedThere there in worlds)
+        SetOfRuns[] calm = conditions[0].Judged.Groups;
+        foreach (JudgedThere there in conditions)
         {
             // A rate that only an expectation names is measured only in the base case.
             if (there.Judged.Find(metric) is not { } judged) continue;
@@ -234,7 +236,7 @@ public static class SetEvaluation
                 yield return MetricEstimate.Of(there.Judged.FigureOf(judged, set.Name)!, metric, there.Name) with
                 {
                     VersusBaseline = Contrast.Of(there, judged, at, baseline),
-                    VersusBaseCase = ReferenceEquals(there, worlds[0]) ? null : IntervalEstimate.Of(
+                    VersusBaseCase = ReferenceEquals(there, conditions[0]) ? null : IntervalEstimate.Of(
                         Differences.Of(there.Judged.Groups[at], set, 0, metric, null).Typical, metric),
                 };
             }
@@ -243,19 +245,19 @@ public static class SetEvaluation
 
     /// <summary>Collects the drawbacks of the winners or, without any, of the leading sets. They are relative to the
     /// baseline, and those of the baseline to the runner-up.</summary>
-    private static IEnumerable<Drawback> DrawbacksOf(IReadOnlyList<JudgedThere> worlds, Decision decision)
+    private static IEnumerable<Drawback> DrawbacksOf(IReadOnlyList<JudgedThere> conditions, Decision decision)
     {
-        string baseline = worlds[0].Judged.Study.Sets[0];
+        string baseline = conditions[0].Judged.Study.Sets[0];
         return from set in Leading().Union(decision.Standing.Improvers.Concat(decision.Standing.Ahead).Take(1))
                let reference = set == baseline ? decision.Reference : baseline
                where reference is not null
-               from drawback in Drawback.Of(worlds, set, reference)
+               from drawback in Drawback.Of(conditions, set, reference)
                select drawback;
 
         IEnumerable<string> Leading()
         {
             if (decision.Winners.Count > 0) return decision.Winners;
-            if (worlds[0].Judged.IsOfUpgrade)
+            if (conditions[0].Judged.IsOfUpgrade)
             {
                 return decision.At(SetPlace.Unbeaten)
                     .Where((set, i) => i == 0 || decision.PlaceOf(set).Beats is not []);

@@ -32,8 +32,8 @@ public static class SensitivityCsv
     public static void Write(TextWriter text, SensitivityStudy study) => CsvFormat.WriteQualified(
         text, Columns, released: null,
         from answer in study.Answers
-        from world in answer.Others.Prepend(answer.Assumed)
-        select (study.Scenario, Asked: answer.Question, There: world),
+        from variant in answer.Others.Prepend(answer.Assumed)
+        select (study.Scenario, Asked: answer.Question, There: variant),
         row => new Estimated(row.Asked.Set, null, row.There.Figure?.Bound, row.Asked.Metric),
         row => row.There.Moved?.Bound);
 }

@@ -34,7 +34,7 @@ internal static class HaltRiskOverview
     private static Curves Chart(ScenarioResult result, HaltRiskSweep.Point[] points)
     {
         bool isRisk = points[0].Metric == WindowMetrics.HaltRisk;
-        (string called, MetricFormatter amounts) =
+        (string called, MetricFormatter format) =
             (isRisk ? "halt risk" : "downtime", new MetricFormatter(points[0].Metric.Name, []));
         Notation notation = isRisk ? Notation.Risk : Notation.Downtime;
         string[] sets = [.. points.Select(point => point.Arm.Set).Distinct()];
@@ -42,7 +42,7 @@ internal static class HaltRiskOverview
             HaltRiskSweep.Factor, [.. sets.Select(set => Series.OfSet(result, set, set))],
             [
                 .. points.GroupBy(point => point.Arm.Condition).Select(there =>
-                    new Facet(result.Conditions.Count > 1 ? MetricFormatter.Heading(there.Key) : "", amounts.Axis,
+                    new Facet(result.Conditions.Count > 1 ? MetricFormatter.Heading(there.Key) : "", format.Axis,
                         [.. there.GroupBy(point => point.Share)
                             .Select(level =>
                                 new ChartRow(Notation.Risk.Text(level.Key).Text, "", [.. level.Select(MarkOf)]))])),
@@ -52,7 +52,7 @@ internal static class HaltRiskOverview
                 new FactorLevel(HaltRiskSweep.Factor, Notation.Risk.Text(at.Share).Text, at.Share))],
         };
 
-        Mark MarkOf(HaltRiskSweep.Point at) => Mark.Of(Array.IndexOf(sets, at.Arm.Set), at.Mean, amounts.Scale,
+        Mark MarkOf(HaltRiskSweep.Point at) => Mark.Of(Array.IndexOf(sets, at.Arm.Set), at.Mean, format.Scale,
             $"{at.Arm.Set}, if {Notation.Risk.Text(at.Share)} of chunks change: estimated {called} "
             + $"{Figure.Of(at.Mean, notation)} ({Figure.Of(at.Mean, notation).Interval(UnitAt.Both)}).");
     }

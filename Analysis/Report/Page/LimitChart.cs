@@ -18,31 +18,31 @@ internal static class LimitChart
         SetLimit[] broken =
             [.. shortlist.Sets.SelectMany(set => set.Breaches).Select(breach => breach.Limit).Distinct()];
         return new Intervals("Limits", $"Limits: median{SetOverview.LevelOf(result)}",
-            [.. judged.Worlds.Select(world => Series.OfCondition(result, world.Name))],
+            [.. judged.Worlds.Select(condition => Series.OfCondition(result, condition.Name))],
             [.. (broken.Length > 0 ? broken : shortlist.Limits).Take(MostLimits).Select(FacetOf)]);
 
         Facet FacetOf(SetLimit limit)
         {
             (string Set, LimitedValue[] Values)[] rows =
                 [.. sets.Select(set => (set, ValuesOf(result, judged, limit, set)))];
-            MetricFormatter amounts = new(limit.Quantity,
+            MetricFormatter format = new(limit.Quantity,
                 rows.SelectMany(row => row.Values).Select(one => (double?)one.Estimate.Value));
-            return new Facet("", Named(limit, amounts.Axis),
+            return new Facet("", Named(limit, format.Axis),
             [
                 .. from row in rows
                    let badge = SetBadge.Of(result, row.Set)
-                   select new ChartRow(row.Set, row.Values is [var only] ? amounts.Cell(only.Estimate).Text : "",
+                   select new ChartRow(row.Set, row.Values is [var only] ? format.Cell(only.Estimate).Text : "",
                        [.. row.Values.Select(one => MarkOf(row.Set, one))])
                    { Badge = badge.Rank, Tone = badge.Tone, Problems = badge.Problems },
             ])
             {
-                Band = new Zone("within the limit", (limit.Limit.IsDistance ? 0 : limit.Limit.Min) * amounts.Scale,
-                    limit.Limit.Max * amounts.Scale),
+                Band = new Zone("within the limit", (limit.Limit.IsDistance ? 0 : limit.Limit.Min) * format.Scale,
+                    limit.Limit.Max * format.Scale),
             };
 
-            Mark MarkOf(string set, LimitedValue one) => Mark.Of(one.World, one.Estimate, amounts.Scale,
-                $"{set}{MetricFormatter.Under(one.Condition, result)}, {Named(limit, amounts.Label)}: "
-                + $"{SetOverview.WithInterval(amounts, one.Estimate, isSigned: false)}.") with
+            Mark MarkOf(string set, LimitedValue one) => Mark.Of(one.World, one.Estimate, format.Scale,
+                $"{set}{MetricFormatter.Under(one.Condition, result)}, {Named(limit, format.Label)}: "
+                + $"{SetOverview.WithInterval(format, one.Estimate, isSigned: false)}.") with
             {
                 Set = set,
                 Scenario = one.World == 0 ? null : $"{result.Scenario}@{one.Condition}",
@@ -63,10 +63,10 @@ internal static class LimitChart
         if (worst is null) return null;
         RareBreach? rare = judged.Shortlist.Sets.Where(one => one.Set == set)
             .SelectMany(one => one.Rare).FirstOrDefault(one => one.Limit == limit);
-        MetricFormatter amounts = new(limit.Quantity, [worst.Estimate.Value]);
+        MetricFormatter format = new(limit.Quantity, [worst.Estimate.Value]);
         return new KeyNumber(
-            Named(limit, amounts.Label), result.Sets.Count > 1 ? set : null,
-            amounts.Cell(worst.Estimate).Text, $"limit {(limit with { In = [], Set = null }).Text}"
+            Named(limit, format.Label), result.Sets.Count > 1 ? set : null,
+            format.Cell(worst.Estimate).Text, $"limit {(limit with { In = [], Set = null }).Text}"
                 + (result.Conditions.Count > 1 ? $"; worst: {MetricFormatter.Heading(worst.Condition)}" : ""))
         {
             Change = breach is not null ? breach.IsShown ? "breaks limit" : "may break limit"
@@ -78,13 +78,14 @@ internal static class LimitChart
 
     private static LimitedValue[] ValuesOf(ScenarioResult result, JudgedStudy judged, SetLimit limit, string set) =>
     [
-        .. from world in judged.Worlds.Index()
-           where !result.IsCancelled(set, world.Item.Condition)
-           where limit.HoldsIn(world.Item.Condition) && limit.AppliesTo(set)
+        .. from condition in judged.Worlds.Index()
+           where !result.IsCancelled(set, condition.Item.Condition)
+           where limit.HoldsIn(condition.Item.Condition) && limit.AppliesTo(set)
            let estimate = IntervalEstimate.OfLimited(
-               limit.EstimateOf(set, new RunsThere(world.Item.Condition, world.Item.Judged.Runs)), limit.Limit.Metric)
+               limit.EstimateOf(set, new RunsThere(condition.Item.Condition, condition.Item.Judged.Runs)),
+                   limit.Limit.Metric)
            where estimate is not null
-           select new LimitedValue(world.Index, world.Item.Condition, estimate),
+           select new LimitedValue(condition.Index, condition.Item.Condition, estimate),
     ];
 
     private static string Named(SetLimit limit, string metric) => (limit.Limit.IsDistance ? "absolute " : "")

@@ -176,10 +176,10 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
     private IntervalEstimate? LimitedCount(string set, string condition) => (
         from limit in LimitsIn(condition)
         where limit.Limit is { IsDistance: false, Metric: { CountsCases: true, IsOfWindow: false } }
-        from world in judged!.Worlds
-        where world.Name == condition
+        from under in judged!.Worlds
+        where under.Name == condition
         select IntervalEstimate.OfLimited(
-            limit.EstimateOf(set, new RunsThere(condition, world.Judged.Runs)), limit.Limit.Metric)).FirstOrDefault();
+            limit.EstimateOf(set, new RunsThere(condition, under.Judged.Runs)), limit.Limit.Metric)).FirstOrDefault();
 
     private IEnumerable<SetLimit> LimitsIn(string condition) => (judged?.Shortlist?.Limits ?? []).Where(one =>
         one.Than is null && (one.Set is null || result.Sets.Count == 1) && one.HoldsIn(condition)

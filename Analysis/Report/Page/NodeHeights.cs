@@ -49,8 +49,8 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
     /// <summary>Null if the record lacks the node's heights.</summary>
     private static NodeHeights? Read(PlayedRun? played, string node)
     {
-        if (played?.Course is not { } course) return null;
-        Process[] processes = [.. course.Executions.Where(one => played.Nodes[one.Node].Name == node)
+        if (played?.Course is not { } timeline) return null;
+        Process[] processes = [.. timeline.Executions.Where(one => played.Nodes[one.Node].Name == node)
             .Zip(played.Run.Starts.Where(start => start.Node == node))
             .Where(one => one.First.Points.Count > 0)
             .Select(one => new Process(one.Second, LineOf(one.First, one.Second, played.Run)))];

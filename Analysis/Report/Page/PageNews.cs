@@ -73,9 +73,9 @@ public sealed record PageNews(string Answer, bool IsBad)
     /// <summary>A metric's change, such as <c>5.21 to 6.71 s</c>.</summary>
     public static string Change(MetricDefinition metric, Estimate before, Estimate now)
     {
-        MetricFormatter amounts = new(metric.Name, [before.Value, now.Value], now.Value - before.Value);
-        return $"{amounts.Marked(before.Value, before.Bound, hasUnit: false)} to "
-            + $"{amounts.Marked(now.Value, now.Bound)}";
+        MetricFormatter format = new(metric.Name, [before.Value, now.Value], now.Value - before.Value);
+        return $"{format.Marked(before.Value, before.Bound, hasUnit: false)} to "
+            + $"{format.Marked(now.Value, now.Bound)}";
     }
 
     public static string NameOf(MetricDefinition metric) => new MetricFormatter(metric.Name, []).LabelInText;

@@ -110,16 +110,16 @@ public sealed record MarginRow(
     public static MarginRow Of(JudgedMetric metric)
     {
         MetricDefinition of = metric.Metric;
-        MetricFormatter amounts = new(of.Name,
+        MetricFormatter format = new(of.Name,
             [Shown(metric.Baseline)?.Value, .. metric.Others.Select(other => Shown(other.Figure)?.Value)],
             metric.Others.Max(other => (double?)Math.Abs(other.Difference?.Value ?? 0)));
-        return new MarginRow(of.Name, metric.Others.Count == 0 ? amounts.Label : amounts.ComparedLabel,
+        return new MarginRow(of.Name, metric.Others.Count == 0 ? format.Label : format.ComparedLabel,
             of.Meaning,
             $"Equivalence margin {metric.Criterion.Margin.Text(of.Unit)}, {metric.Criterion.Direction}",
             metric.Others.Count == 0
                 ? [new MarginCell("", ValueOf(metric.Baseline), null)]
                 : [.. metric.Others.Select(other => new MarginCell(CompareTable.Name(other),
-                    amounts.Paired(IntervalEstimate.Of(other.Difference, of)?.Between(other.Figure, metric.Baseline))
+                    format.Paired(IntervalEstimate.Of(other.Difference, of)?.Between(other.Figure, metric.Baseline))
                         .Text, PlaceOf(metric, other))
                 {
                     Label = ContrastText.Verdict(metric, other)
@@ -134,7 +134,7 @@ public sealed record MarginRow(
 
         string ValueOf(SetFigure figure) => figure.Any is { } any
             ? CountText.Short(figure, any, of) + CountText.Censoring(figure, of)
-            : amounts.Cell(Shown(figure)).Text;
+            : format.Cell(Shown(figure)).Text;
 
         IntervalEstimate? Shown(SetFigure figure) =>
             IntervalEstimate.Of(metric.Others.Count == 0 ? figure.Estimate : figure.Compared, of);

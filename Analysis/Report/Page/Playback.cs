@@ -15,7 +15,7 @@ internal sealed record Playback(string Headline, IReadOnlyList<DrawnChapter> Cha
 
     public static Playback? Of(PlayedRun run)
     {
-        if (run is not { Course: { } course, Story: { } story }) return null;
+        if (run is not { Course: { } timeline, Story: { } story }) return null;
         Chapter key = story.KeyChapter;
         Chapter[] kept = [.. story.Chapters.Index().OrderBy(one => (one.Item != key, one.Item.Kind)).Take(MostChapters)
             .OrderBy(one => one.Index).Select(one => one.Item)];
@@ -23,8 +23,8 @@ internal sealed record Playback(string Headline, IReadOnlyList<DrawnChapter> Cha
         return new Playback(story.Headline,
             [.. kept.Select(one => new DrawnChapter(Short(one.ShownAt)!.Value, StoryWords.Time(one.At, run.Clock),
                 one.Text, one.IsTrouble, [.. one.Marked.Select(name => indexes[name])]))],
-            Array.IndexOf(kept, key), story.Chapters.Count - kept.Length, course.Series.Max(one => one.Resolution),
-            [.. course.Series.SkipLast(run.HasPipeline ? 0 : 2).Select(DrawnSteps.Of)],
+            Array.IndexOf(kept, key), story.Chapters.Count - kept.Length, timeline.Series.Max(one => one.Resolution),
+            [.. timeline.Series.SkipLast(run.HasPipeline ? 0 : 2).Select(DrawnSteps.Of)],
             [.. run.Partitions.Select(one => new DrawnPartition(Short(one.During.From)!.Value,
                 one.During.Until <= run.End ? Short(one.During.Until) : null, one.Sides, one.Names))]);
     }

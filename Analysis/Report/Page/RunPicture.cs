@@ -13,10 +13,10 @@ internal sealed record RunPicture(TimeChart Progress) : Panel
     /// <summary>Null for a run without its timeline.</summary>
     public static RunPicture? Draw(PlayedRun? played)
     {
-        if (played is not { Course: { } course }) return null;
+        if (played is not { Course: { } timeline }) return null;
         double end = played.End.TotalSeconds;
-        List<TimeLine> lines = [Heights("finalized", Pen.NewImage, course.Finalized, 0, end)];
-        if (played.HasPipeline) lines.Add(Heights("sealed", Pen.Sealed, course.Sealed, 0, end));
+        List<TimeLine> lines = [Heights("finalized", Pen.NewImage, timeline.Finalized, 0, end)];
+        if (played.HasPipeline) lines.Add(Heights("sealed", Pen.Sealed, timeline.Sealed, 0, end));
         TimeChart progress = new("", "block height", 0, end, lines)
         {
             TimeAxis = TimeChart.TimeAxisFor(isCompressed: played.Clock is not null),

@@ -115,19 +115,19 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
 
             if (result.Find(metric, set) is not { Estimate: not null } own) continue;
             Contrast? contrast = own.VersusBaseline;
-            MetricFormatter amounts =
+            MetricFormatter format =
                 contrast is null ? new MetricFormatter(metric, [own.Estimate.Value]) : new MetricFormatter(contrast);
-            string label = (contrast is null ? amounts.Label : amounts.ComparedLabel)
+            string label = (contrast is null ? format.Label : format.ComparedLabel)
                 + PeriodText.Over(result, metric, BaseCase) + MetricFormatter.Under(BaseCase, result);
             string? name = result.Sets.Count == 1 ? null : Marked(set, SweepLabels.Of(result, set)?.Whole);
             yield return contrast is null
-                ? new KeyNumber(label, name, amounts.Cell(own.Estimate).Text, Uncertainty(own, amounts)) { Set = set }
-                : new KeyNumber(label, name, amounts.Cell(own.Compared).Text, Versus(contrast, amounts))
+                ? new KeyNumber(label, name, format.Cell(own.Estimate).Text, Uncertainty(own, format)) { Set = set }
+                : new KeyNumber(label, name, format.Cell(own.Compared).Text, Versus(contrast, format))
                 {
                     Set = set,
                     Contrast = contrast,
                     Change = contrast.Verdict is Claim.Identical || contrast.Difference is null ? "="
-                        : amounts.Cell(contrast.Difference, isSigned: true).Text,
+                        : format.Cell(contrast.Difference, isSigned: true).Text,
                     Tone = ContrastText.ToneOf(contrast),
                 };
         }
@@ -137,11 +137,11 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     /// Formats the reference value and verdict. The change is the paired one, as in the conclusion, which is noted if
     /// it differs from the difference of the two values.
     /// </summary>
-    private static string Versus(Contrast contrast, MetricFormatter amounts) =>
-        $"vs {contrast.Reference} ({amounts.Cell(contrast.Compared.Reference)}): {ContrastText.Verdict(contrast)}"
+    private static string Versus(Contrast contrast, MetricFormatter format) =>
+        $"vs {contrast.Reference} ({format.Cell(contrast.Compared.Reference)}): {ContrastText.Verdict(contrast)}"
         + (contrast.Difference is { Censoring: Bound.None, Statistic: Statistic.Median } paired
             && contrast.Compared is ({ } set, { } reference)
-            && amounts.Number(paired.Value) != amounts.Number(set.Value - reference.Value)
+            && format.Number(paired.Value) != format.Number(set.Value - reference.Value)
                 ? ", paired by seed"
                 : "");
 
@@ -238,22 +238,22 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         (label ?? set) + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo);
 
     private SetOfRuns? RunsOf(string set, string condition) => judged?.Worlds
-        .FirstOrDefault(world => world.Name == condition)?.Judged is { } there
+        .FirstOrDefault(under => under.Name == condition)?.Judged is { } there
         && there.IndexOf(set) is >= 0 and var at
         ? there.Groups[at]
         : null;
 
-    private static string Uncertainty(MetricEstimate one, MetricFormatter amounts) =>
+    private static string Uncertainty(MetricEstimate one, MetricFormatter format) =>
         one.RunsWithAny is { } any ? Invariant($"any in {any.Events} of {Strings.Count(any.Total, "run")}")
         : one.Estimate!.Never is not null ? BoundText.Endless
         : one.Estimate.Censoring is not Bound.None ? "censored: runs halted or ended first"
         : $"median of {Strings.Count(one.Estimate.Runs, "run")}"
-            + (amounts.Interval(one.Estimate)?.Text is { } interval ? $" · {interval}" : "")
-            + (one.SkewedMean is { } mean ? $" · mean {amounts.Text(mean)}" : "");
+            + (format.Interval(one.Estimate)?.Text is { } interval ? $" · {interval}" : "")
+            + (one.SkewedMean is { } mean ? $" · mean {format.Text(mean)}" : "");
 
-    internal static string WithInterval(MetricFormatter amounts, IntervalEstimate estimate, bool isSigned) =>
-        amounts.Cell(estimate, isSigned).Text
-            + (amounts.Interval(estimate)?.Text is { } interval ? $" ({interval})" : "");
+    internal static string WithInterval(MetricFormatter format, IntervalEstimate estimate, bool isSigned) =>
+        format.Cell(estimate, isSigned).Text
+            + (format.Interval(estimate)?.Text is { } interval ? $" ({interval})" : "");
 
     internal static int IndexIn(IEnumerable<string> names, string name) => names.TakeWhile(one => one != name).Count();
 }

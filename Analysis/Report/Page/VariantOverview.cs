@@ -10,28 +10,28 @@ internal static class VariantOverview
     {
         if (SensitivityStatement.InOrder(sensitivity.Without(result.Unchanged)) is not [var answer, ..])
             return new Overview([], []);
-        MetricFormatter amounts = SensitivityText.AmountsOf(answer);
+        MetricFormatter format = SensitivityText.AmountsOf(answer);
         bool isDifference = answer.Reference is not null;
         string what = isDifference ? $"{answer.Set} minus {answer.Reference}" : answer.Set;
         VariantEffect[] variants = [.. answer.Variants.OrderByDescending(one => (one.Reverses, one.MayReverse))];
         return Overview.From(new Intervals("Variants",
-            $"{what} under each model variant: {amounts.Summary}",
+            $"{what} under each model variant: {format.Summary}",
             [Series.OfBaseCase("assumed model"), Series.OfOther(result, "model variant", 0)],
             [
-                new Facet("", (isDifference ? "difference in " : "") + amounts.Axis,
+                new Facet("", (isDifference ? "difference in " : "") + format.Axis,
                     [Row(answer.Assumed, 0) with { Label = "assumed model" }, .. variants.Select(one => Row(one, 1))])
                 {
                     IsDifference = isDifference,
                     Band = !isDifference ? null
-                        : new Zone("equivalence margin", -answer.Margin * amounts.Scale, answer.Margin * amounts.Scale),
+                        : new Zone("equivalence margin", -answer.Margin * format.Scale, answer.Margin * format.Scale),
                 },
             ]));
 
-        ChartRow Row(VariantEffect one, int series) => new(one.Name, amounts.Cell(one.Estimate, isDifference).Text,
+        ChartRow Row(VariantEffect one, int series) => new(one.Name, format.Cell(one.Estimate, isDifference).Text,
             one.Estimate is not { } estimate || (isDifference && estimate.Censoring is Bound.InPart) ? [] :
             [
-                Mark.Of(series, estimate, amounts.Scale,
-                    $"{what}, {one.Name}: {SetOverview.WithInterval(amounts, estimate, isDifference)}."),
+                Mark.Of(series, estimate, format.Scale,
+                    $"{what}, {one.Name}: {SetOverview.WithInterval(format, estimate, isDifference)}."),
             ])
         {
             Badge = one.Reverses ? "reverses the verdict" : one.MayReverse ? "may reverse it"
@@ -43,13 +43,13 @@ internal static class VariantOverview
     public static Overview Of(ScenarioResult result, RobustnessResult robustness)
     {
         if (robustness.WorstCases is not [var first, ..]) return new Overview([], []);
-        MetricFormatter amounts =
+        MetricFormatter format =
             new(first.Metric, robustness.Cases.SelectMany(Shown).Select(one => one.Estimate?.Value));
         ChartRow[] rows = [.. robustness.Counted.OrderByDescending(one => Lost(one).Any()).Select(Row)];
         return Overview.From(new Intervals("Cases",
-            $"Each condition and model variant: {amounts.Summary} (lost cases first)",
+            $"Each condition and model variant: {format.Summary} (lost cases first)",
             [.. result.Sets.Select(set => Series.OfSet(result, set, set))],
-            [new Facet("", amounts.Axis, rows)]));
+            [new Facet("", format.Axis, rows)]));
 
         IEnumerable<MetricEstimate> Shown(RobustnessCase one) =>
             one.Estimates.Where(estimate => estimate.Metric == first.Metric);
@@ -61,9 +61,9 @@ internal static class VariantOverview
         [
             .. from estimate in Shown(one)
                where estimate.Estimate is not null
-               select Mark.Of(SetOverview.IndexIn(result.Sets, estimate.Set), estimate.Estimate!, amounts.Scale,
+               select Mark.Of(SetOverview.IndexIn(result.Sets, estimate.Set), estimate.Estimate!, format.Scale,
                    $"{estimate.Set}, {MetricFormatter.Heading(one.Name)}: "
-                   + $"{SetOverview.WithInterval(amounts, estimate.Estimate!, isSigned: false)}."),
+                   + $"{SetOverview.WithInterval(format, estimate.Estimate!, isSigned: false)}."),
         ])
         { Badge = Standing(one).Text, Tone = Standing(one).Tone };
 

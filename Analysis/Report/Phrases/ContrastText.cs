@@ -69,19 +69,19 @@ internal static class ContrastText
 
     /// <summary>Both sets' values, as in <c>1.83 s vs 0.59 s</c>.</summary>
     public static Prose Values(Contrast contrast) =>
-        contrast.Compared is ({ } set, { } reference) && new MetricFormatter(contrast) is var amounts
-            ? Say($"{Figure.Of(set, amounts.Notation)} vs {Figure.Of(reference, amounts.Notation)}")
-                + (amounts.Absolute.Length > 0 ? " in absolute value" : "")
+        contrast.Compared is ({ } set, { } reference) && new MetricFormatter(contrast) is var format
+            ? Say($"{Figure.Of(set, format.Notation)} vs {Figure.Of(reference, format.Notation)}")
+                + (format.Absolute.Length > 0 ? " in absolute value" : "")
             : "not measured";
 
     /// <summary>The paired difference, for instance <c>paired +1.20 s, 90% CI 1.10 to 1.31</c>.</summary>
     public static Prose Gap(Contrast contrast)
     {
-        MetricFormatter amounts = new(contrast);
+        MetricFormatter format = new(contrast);
         IntervalEstimate difference = contrast.Difference!;
-        Prose? interval = amounts.Interval(difference);
+        Prose? interval = format.Interval(difference);
         return difference.Censoring is Bound.InPart || contrast.IsEndless ? "censored"
-            : Say($"paired {amounts.Cell(difference, isSigned: true)}{(interval is null ? "" : Say($", {interval}"))}");
+            : Say($"paired {format.Cell(difference, isSigned: true)}{(interval is null ? "" : Say($", {interval}"))}");
     }
 
     /// <summary>Whether a verdict holds only for typical runs, or some pairs contradict it.</summary>

@@ -97,14 +97,14 @@ internal static class LimitText
     /// </summary>
     public static Prose Sentence(ScenarioResult result, LimitResult limit)
     {
-        MetricFormatter amounts =
+        MetricFormatter format =
             new(limit.Quantity, [limit.Estimate is { Value: 0 } zero ? zero.High : limit.Estimate?.Value]);
         return $"{limit.Set} {(limit.State is LimitState.Broken ? "breaks" : "may break")} {limit.InPercent}"
             + $"{MetricFormatter.Under(limit.Condition, result, limit.Metric)}: "
             + (limit.Symptoms.Count > 0 ? SymptomText.Clauses(limit.Symptoms)
                 : limit is { State: LimitState.Broken, Estimate: null } ? BoundText.Reason(UnknownCause.ZeroReference)
                 : limit.Estimate is not { } value ? "not measured"
-                : amounts.Text(value) + (amounts.Interval(value) is { } interval ? Say($" ({interval})")
+                : format.Text(value) + (format.Interval(value) is { } interval ? Say($" ({interval})")
                     : value.Censoring is Bound.None ? "" : " (runs halted or ended first)")) + ".";
     }
 

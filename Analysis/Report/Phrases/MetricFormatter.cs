@@ -126,8 +126,8 @@ internal sealed class MetricFormatter
     public static string Alone(Estimate? estimate, MetricDefinition metric, bool isSigned = false)
     {
         if (IntervalEstimate.Of(estimate, metric) is not { } known) return "-";
-        MetricFormatter amounts = isSigned ? new(metric.Name, [], known.Value) : new(metric.Name, [known.Value]);
-        return (amounts.Of(known, isSigned) with { IsMeanPerRun = false }).Cell.Text;
+        MetricFormatter format = isSigned ? new(metric.Name, [], known.Value) : new(metric.Name, [known.Value]);
+        return (format.Of(known, isSigned) with { IsMeanPerRun = false }).Cell.Text;
     }
 
     /// <summary>Formats a paired difference and its CI: <c>+0.39 s (0.31 to 0.43)</c>.</summary>

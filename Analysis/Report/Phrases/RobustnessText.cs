@@ -20,7 +20,7 @@ public static partial class RobustnessText
         : RobustnessResult.Of(study.Worlds, [set], study.Worlds[0].Judged.Study.Sets);
 
     private static Decision? DecisionOf(RobustnessStudy study) =>
-        study.Sets.Count < 2 ? null : Decision.Of([.. study.Worlds.Where(world => world.Instead.Length == 0)]);
+        study.Sets.Count < 2 ? null : Decision.Of([.. study.Worlds.Where(variant => variant.Instead.Length == 0)]);
 
     /// <summary>Describes a set's losses: <c>loses in 2 of 4 cases: it breaks a limit under offline</c>.</summary>
     internal static Prose CountLosses(RobustnessResult robustness, string set, bool hasValues = true)

@@ -46,10 +46,10 @@ public static partial class SensitivityText
     private static Prose SoFar(SensitivityAnswer answer, VariantEffect variant)
     {
         if (variant is not { Estimate: { } typical, MeanDifference: { } mean }) return Verdict(variant);
-        MetricFormatter amounts = AmountsOf(answer);
+        MetricFormatter format = AmountsOf(answer);
         return typical.Value * mean < 0
-            ? Say($"median {amounts.Cell(typical, isSigned: true)} but mean {amounts.Number(mean, isSigned: true)}")
-            : Say($"{amounts.Cell(typical, isSigned: true)}, not significant");
+            ? Say($"median {format.Cell(typical, isSigned: true)} but mean {format.Number(mean, isSigned: true)}")
+            : Say($"{format.Cell(typical, isSigned: true)}, not significant");
     }
 
     internal static string Relation(Claim verdict) => Ordering.NameOf(verdict) + Preposition(verdict);

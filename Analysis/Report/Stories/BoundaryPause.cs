@@ -4,7 +4,7 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Tells which nodes switch images during a planned pause at a version boundary.</summary>
-internal sealed class BoundaryPause(RunSpec spec, RecordedTimeline log, Disruption pause)
+internal sealed class BoundaryPause(RunSpec spec, RecordedTimeline timeline, Disruption pause)
 {
     /// <summary>The verification nodes for which execution nodes wait; none without a drain.</summary>
     public int[] Awaited => VerifiersLead ? [.. Switches(Role.Verification).Select(one => one.Node)] : [];
@@ -27,8 +27,8 @@ internal sealed class BoundaryPause(RunSpec spec, RecordedTimeline log, Disrupti
         }
     }
 
-    private bool IsDrained => log.Events.Any(one => one.Kind is LandmarkKind.Draining && one.At <= pause.During.Until
-        && (DrainStep)one.Value is DrainStep.Stopped or DrainStep.Paused);
+    private bool IsDrained => timeline.Events.Any(one => one.Kind is LandmarkKind.Draining
+        && one.At <= pause.During.Until && (DrainStep)one.Value is DrainStep.Stopped or DrainStep.Paused);
 
     private bool VerifiersLead => IsDrained && FirstSwitch(Role.Verification) is { } first
         && !(FirstSwitch(Role.Execution) <= first);
@@ -37,7 +37,7 @@ internal sealed class BoundaryPause(RunSpec spec, RecordedTimeline log, Disrupti
 
     /// <summary>The starts within the pause at which a role's nodes have another image than before.</summary>
     private IEnumerable<TimelineEvent> Switches(Role role) =>
-        from start in log.Events
+        from start in timeline.Events
         where start.Kind is LandmarkKind.Runs && spec.Nodes[start.Node].Role == role
         group start by start.Node into starts
         from pair in starts.Zip(starts.Skip(1))

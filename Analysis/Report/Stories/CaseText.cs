@@ -41,9 +41,9 @@ internal sealed class CaseText(RunSpec spec, Measurement run)
     }
 
     /// <summary>The occasion of a node's last start, if that was refused; otherwise null. It opened no case.</summary>
-    public string? RefusedStart(string node, RecordedTimeline log)
+    public string? RefusedStart(string node, RecordedTimeline timeline)
     {
-        TimelineEvent last = log.Events.LastOrDefault(one =>
+        TimelineEvent last = timeline.Events.LastOrDefault(one =>
             one.Kind is LandmarkKind.Started or LandmarkKind.RefusedToStart && spec.Nodes[one.Node].Name == node);
         if (last.Kind is not LandmarkKind.RefusedToStart) return null;
         DivergenceCase? refused = run.Divergence!.NextStarts.FirstOrDefault(one => one.Node == node);

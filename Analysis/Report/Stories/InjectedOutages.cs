@@ -9,9 +9,9 @@ namespace FlowSim.Analysis.Report;
 internal static class InjectedOutages
 {
     /// <summary>The stops with which they begin, in order.</summary>
-    public static TimelineEvent[] Of(RunSpec spec, RecordedTimeline log, NodeSet nodes, SimDuration lasting) =>
+    public static TimelineEvent[] Of(RunSpec spec, RecordedTimeline timeline, NodeSet nodes, SimDuration lasting) =>
     [
-        .. log.Events.Where(one => nodes.Contains(one.Node)).GroupBy(one => one.Node)
+        .. timeline.Events.Where(one => nodes.Contains(one.Node)).GroupBy(one => one.Node)
             .SelectMany(own => Unexplained(own, lasting))
             .Where(stop => !spec.NodeFaults.Any(fault =>
                 fault.Effect.IsDown && fault.Nodes.Contains(stop.Node) && fault.During.Contains(stop.At)))

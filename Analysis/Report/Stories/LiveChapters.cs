@@ -7,8 +7,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The chapters of a run's story on live changes: who got each, and who missed, refused or lost it.</summary>
 internal static class LiveChapters
 {
-    public static IEnumerable<Chapter> Of(RunSpec spec, RecordedTimeline log, StoryWords words) =>
-        from entry in log.Events
+    public static IEnumerable<Chapter> Of(RunSpec spec, RecordedTimeline timeline, StoryWords words) =>
+        from entry in timeline.Events
         where entry.Kind is LandmarkKind.ConfigSet
         group entry by (Change: (int)entry.Block, RecordedTimeline.ConfigOf(entry).Outcome) into same
         select Of(spec.LiveChanges[same.Key.Change], same.Key.Outcome, [.. same], words);

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>The chapters of a run's story on what nodes and their operators did.</summary>
 /// <remarks>Nodes that do the same thing during the same incident share a chapter.</remarks>
-internal sealed class NodeChapters(RunSpec spec, Measurement run, RecordedTimeline log, StoryWords words)
+internal sealed class NodeChapters(RunSpec spec, Measurement run, RecordedTimeline timeline, StoryWords words)
 {
     /// <summary>The full story tells a rollout with more waves by role.</summary>
     private const int MostWaves = 3;
@@ -18,7 +18,7 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RecordedTimeli
 
     /// <summary>When operators responded before the end of the halt. Their last response is the one that worked.
     /// </summary>
-    private SimTime[] Responses => field ??= [.. log.Events.Where(OpensIncident)
+    private SimTime[] Responses => field ??= [.. timeline.Events.Where(OpensIncident)
         .Select(one => one.At).Where(at => at <= Comparison.RunStalls.HaltOf(run)?.Simulated.During?.Until)];
 
     /// <summary>Whether a user's procedure restarts nodes, so that their order is what the user studies.</summary>
@@ -27,7 +27,7 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RecordedTimeli
     /// <param name="byWave">Whether every wave has a chapter, however many there are.</param>
     public IEnumerable<Chapter> All(bool byWave) =>
     [
-        .. from same in log.Events.GroupBy(Decision)
+        .. from same in timeline.Events.GroupBy(Decision)
            where same.Key is not null
            from one in same.Index()
            let kind = one.Item.At == Responses.LastOrDefault() ? ChapterKind.Outcome : ChapterKind.Response
@@ -139,9 +139,9 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RecordedTimeli
         int?[] images = new int?[spec.Nodes.Count];
         (int incident, bool isSporked) = (0, false);
         ILookup<int, SimTime> starts =
-            log.Events.Where(one => one.Kind is LandmarkKind.Runs).ToLookup(one => one.Node, one => one.At);
+            timeline.Events.Where(one => one.Kind is LandmarkKind.Runs).ToLookup(one => one.Node, one => one.At);
         int decisive = Math.Max(1, Responses.Length);
-        foreach (TimelineEvent entry in log.Events)
+        foreach (TimelineEvent entry in timeline.Events)
         {
             (int node, int value) = (entry.Node, unchecked((int)entry.Value));
             if (OpensIncident(entry)) incident++;
@@ -181,7 +181,8 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RecordedTimeli
 
     /// <summary>Whether a planned stop is long, and a disruption begins during it.</summary>
     private bool BeginsOutage(TimelineEvent stop, IEnumerable<SimTime> starts) =>
-        starts.FirstOrDefault(at => at >= stop.At, log.EndedAt) is var back && back - stop.At >= EndedOutages.Shortest
+        starts.FirstOrDefault(at => at >= stop.At, timeline.EndedAt) is var back
+        && back - stop.At >= EndedOutages.Shortest
         && run.Disruptions?.Any(one => one.During.From < back && stop.At < one.During.From + EndedOutages.Shortest)
             is true;
 
@@ -223,7 +224,8 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RecordedTimeli
             return step with { Lead = Invariant($"{name} {number}: "), IsWave = true };
         }
 
-        if (HasProcedure) return step with { Role = spec.Nodes[node].Role, Part = ProcedureChapters.PartAt(log, at) };
+        if (HasProcedure)
+            return step with { Role = spec.Nodes[node].Role, Part = ProcedureChapters.PartAt(timeline, at) };
         if (spec.Nodes[node].Role is not (Role.Execution or Role.Verification)) return step;
         int activations = run.Upgrade?.Changes.Count(change => change.PassedAt <= at) ?? 0;
         return step with { Role = spec.Nodes[node].Role, Part = activations };

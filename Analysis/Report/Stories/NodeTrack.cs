@@ -20,13 +20,13 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
     private const NodeFlags Outside = NodeFlags.NotYetMember | NodeFlags.NoLongerMember;
 
     /// <summary>The tracks of all nodes. Without a course, only processes and divergences are known.</summary>
-    public static NodeTrack[] Of(Measurement run, RunSpec? spec, RecordedTimeline? course, string[] images)
+    public static NodeTrack[] Of(Measurement run, RunSpec? spec, RecordedTimeline? timeline, string[] images)
     {
-        IEnumerable<(string Name, Role Role)> nodes = course is null
+        IEnumerable<(string Name, Role Role)> nodes = timeline is null
             ? run.Starts.Select(start => (start.Node, start.Role)).Distinct()
             : spec!.Nodes.Select(node => (node.Name, node.Role));
-        ILookup<string, Change> changes = (course is null ? Processes(run, images) : Events(run, spec!, course, images))
-            .Concat(Divergences(run)).ToLookup(one => one.Node);
+        IEnumerable<Change> events = timeline is null ? Processes(run, images) : Events(run, spec!, timeline, images);
+        ILookup<string, Change> changes = events.Concat(Divergences(run)).ToLookup(one => one.Node);
         return [.. nodes.Select(node => new NodeTrack(node.Name, node.Role, Applied(changes[node.Name])))];
     }
 
@@ -50,9 +50,9 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
         return states;
     }
 
-    private static IEnumerable<Change> Events(Measurement run, RunSpec spec, RecordedTimeline course,
+    private static IEnumerable<Change> Events(Measurement run, RunSpec spec, RecordedTimeline timeline,
         string[] images) =>
-        course.Events.Select(one => (one.Kind, new Change(spec.Nodes[one.Node].Name, one.At)) switch
+        timeline.Events.Select(one => (one.Kind, new Change(spec.Nodes[one.Node].Name, one.At)) switch
         {
             (LandmarkKind.Started, var change) => change with { Clears = NodeFlags.Offline },
             (LandmarkKind.Stopped, var change) => change with { Sets = NodeFlags.Offline },
@@ -67,18 +67,18 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
             (LandmarkKind.Member, var change) => change with { Clears = Outside },
             (LandmarkKind.Diverged, var change) when run.Upgrade is null => change with { Sets = NodeFlags.Diverged },
             _ => null,
-        }).OfType<Change>().Concat(Periods(NodeFlags.Paused, Drained(spec, course).Concat(
+        }).OfType<Change>().Concat(Periods(NodeFlags.Paused, Drained(spec, timeline).Concat(
             from fault in spec.NodeFaults
-            where fault.Effect.IsFrozen && fault.During.From <= course.EndedAt
+            where fault.Effect.IsFrozen && fault.During.From <= timeline.EndedAt
             from node in fault.Nodes.Members.ToArray()
             select (spec.Nodes[node].Name,
-                new Outage(fault.During.From, fault.During.Until <= course.EndedAt ? fault.During.Until : null)))));
+                new Outage(fault.During.From, fault.During.Until <= timeline.EndedAt ? fault.During.Until : null)))));
 
     /// <summary>The times for which execution nodes wait at a manual stop, or with execution paused.</summary>
-    private static IEnumerable<(string, Outage)> Drained(RunSpec spec, RecordedTimeline course) =>
-        from stop in course.Events
+    private static IEnumerable<(string, Outage)> Drained(RunSpec spec, RecordedTimeline timeline) =>
+        from stop in timeline.Events
         where stop.Kind is LandmarkKind.Draining && (DrainStep)stop.Value is DrainStep.Stopped or DrainStep.Paused
-        select (spec.Nodes[stop.Node].Name, new Outage(stop.At, course.Events
+        select (spec.Nodes[stop.Node].Name, new Outage(stop.At, timeline.Events
             .Where(one => one.Kind is LandmarkKind.Stopped && one.Node == stop.Node && one.At > stop.At)
             .Min(one => (SimTime?)one.At)));
 

@@ -8,7 +8,7 @@ using static System.FormattableString;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>The chapters of a run's story on its plan: injected faults, activations and epochs.</summary>
-internal sealed class PlanChapters(RunSpec spec, Measurement run, RecordedTimeline log, StoryWords words)
+internal sealed class PlanChapters(RunSpec spec, Measurement run, RecordedTimeline timeline, StoryWords words)
 {
     /// <summary>Later faults give way to other chapters.</summary>
     private const int MainFaults = 3, MostLinks = 2;
@@ -20,14 +20,14 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RecordedTimeli
     public IEnumerable<Chapter> All() =>
     [
         Start(), .. Late(),
-        .. Faults().OfType<Chapter>().Where(one => one.At < log.EndedAt).OrderBy(one => one.At)
+        .. Faults().OfType<Chapter>().Where(one => one.At < timeline.EndedAt).OrderBy(one => one.At)
             .Select((one, i) => i < MainFaults ? one : one with { Kind = ChapterKind.Detail }),
         .. (run.Upgrade?.Changes ?? []).SelectMany(Activation),
-        .. log.Events.Where(one => one.Kind is LandmarkKind.Switchover).Select(Switchover),
-        .. log.Events.Where(one => one.Kind is LandmarkKind.CallRejected).Select(one =>
-            new Chapter(one.At, ChapterKind.Cause, $"{MetricFormatter.Capitalized(log.Texts[(int)one.Value])}.")
+        .. timeline.Events.Where(one => one.Kind is LandmarkKind.Switchover).Select(Switchover),
+        .. timeline.Events.Where(one => one.Kind is LandmarkKind.CallRejected).Select(one =>
+            new Chapter(one.At, ChapterKind.Cause, $"{MetricFormatter.Capitalized(timeline.Texts[(int)one.Value])}.")
             { Series = new EventSeries("rejected governance transactions") }),
-        .. from one in log.Events
+        .. from one in timeline.Events
            let text = OfChain(one)
            where text is not null
            let isActivation = one.Kind is LandmarkKind.ProtocolVersion && run.Upgrade?.Changes is not [_, ..]
@@ -66,7 +66,7 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RecordedTimeli
         if (words.Names(spec.Upgrade?.Late?.Nodes.Members.ToArray() ?? []) is not [_, ..] nodes) yield break;
         yield return new Chapter(SimTime.Zero, ChapterKind.Plan, $"Late operators: those of {words.Nodes(nodes)}.")
         { Nodes = nodes };
-        foreach (TimelineEvent back in log.Events.Where(one => one.Kind is LandmarkKind.OperatorReturned).Take(1))
+        foreach (TimelineEvent back in timeline.Events.Where(one => one.Kind is LandmarkKind.OperatorReturned).Take(1))
         {
             yield return new Chapter(back.At, ChapterKind.Response, "The late operators return.")
             { Nodes = nodes, Series = EventSeries.Unique };
@@ -93,7 +93,7 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RecordedTimeli
     /// <summary>Tells outages without a fixed time where the first begins; null if none did.</summary>
     private Chapter? OfOutages(NodeSet nodes, SimDuration lasting, bool isRandom)
     {
-        if (InjectedOutages.Of(spec, log, nodes, lasting) is not [var first, ..] stops) return null;
+        if (InjectedOutages.Of(spec, timeline, nodes, lasting) is not [var first, ..] stops) return null;
         return OfNodes(new Window(first.At, SimTime.Never), [.. stops.Select(stop => stop.Node)],
             isRandom ? "go offline at random from now on" : "go offline until about the activation");
     }
@@ -124,7 +124,7 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RecordedTimeli
         : Injected(during, words.Clause(words.Names(nodes), predicate, Naming.Regions), words.Names(nodes));
 
     private Chapter Injected(Window during, string what, string[] nodes) => new(during.From, ChapterKind.Plan,
-        $"Injected fault{(during.Until < log.EndedAt ? $", until {words.Time(during.Until)}" : "")}: {what}.")
+        $"Injected fault{(during.Until < timeline.EndedAt ? $", until {words.Time(during.Until)}" : "")}: {what}.")
     { Nodes = nodes, Series = new EventSeries("injected faults", MainFaults + 1) };
 
     private Chapter Switchover(TimelineEvent one)
@@ -141,7 +141,7 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RecordedTimeli
         };
 
         string[] Become(LandmarkKind kind) =>
-            words.Names(log.Events.Where(any => any.At == one.At && any.Kind == kind).Select(any => any.Node));
+            words.Names(timeline.Events.Where(any => any.At == one.At && any.Kind == kind).Select(any => any.Node));
     }
 
     private static string? OfChain(TimelineEvent one) => one.Kind switch

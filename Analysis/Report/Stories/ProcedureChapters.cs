@@ -10,10 +10,10 @@ internal static class ProcedureChapters
     /// <summary>Later notes are the first to be left out of a short story.</summary>
     private const int MostProminent = 6;
 
-    public static IEnumerable<Chapter> Of(RunSpec spec, RecordedTimeline log)
+    public static IEnumerable<Chapter> Of(RunSpec spec, RecordedTimeline timeline)
     {
         int notes = 0;
-        foreach (TimelineEvent entry in log.Events)
+        foreach (TimelineEvent entry in timeline.Events)
         {
             (ChapterKind Kind, Notice Notice)? told = entry.Kind switch
             {
@@ -21,7 +21,7 @@ internal static class ProcedureChapters
                     (ProcedureStage)entry.Value is ProcedureStage.Overran ? ChapterKind.Trouble : ChapterKind.Plan,
                     new Notice.ProcedureReached((int)entry.Block, (ProcedureStage)entry.Value)),
                 LandmarkKind.ProcedureNote => (++notes > MostProminent ? ChapterKind.Detail : ChapterKind.Plan,
-                    new Notice.ProcedureNote((int)entry.Block, log.Texts[(int)entry.Value])),
+                    new Notice.ProcedureNote((int)entry.Block, timeline.Texts[(int)entry.Value])),
                 LandmarkKind.PausePlanned => (ChapterKind.Plan, RecordedTimeline.PauseOf(entry)),
                 _ => null,
             };
@@ -35,8 +35,9 @@ internal static class ProcedureChapters
     }
 
     /// <summary>How many prominent notes precede a time. They divide a procedure's restarts into chapters.</summary>
-    public static int PartAt(RecordedTimeline log, SimTime at) =>
-        log.Events.Where(one => one.Kind is LandmarkKind.ProcedureNote).Take(MostProminent).Count(one => one.At < at);
+    public static int PartAt(RecordedTimeline timeline, SimTime at) =>
+        timeline.Events.Where(one => one.Kind is LandmarkKind.ProcedureNote).Take(MostProminent)
+            .Count(one => one.At < at);
 
     private static string Sentence(string clause) =>
         MetricFormatter.Capitalized(clause) + (clause[^1] is '.' or '!' or '?' ? "" : ".");

@@ -37,16 +37,16 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
         ?? Chapters.SkipLast(1).Skip(1).Reverse().MinBy(one => one.Kind) ?? Chapters[0];
 
     /// <summary>Tells the story of a run.</summary>
-    public static RunStory Of(RunSpec spec, Measurement run, RecordedTimeline log)
+    public static RunStory Of(RunSpec spec, Measurement run, RecordedTimeline timeline)
     {
         var clock = RunClock.Of(run);
         StoryWords words = new(spec, clock);
-        TroubleChapters troubles = new(spec, run, log, words);
-        NodeChapters nodes = new(spec, run, log, words);
+        TroubleChapters troubles = new(spec, run, timeline, words);
+        NodeChapters nodes = new(spec, run, timeline, words);
         Chapter[] plan =
         [
-            .. new PlanChapters(spec, run, log, words).All(), .. ProcedureChapters.Of(spec, log),
-            .. LiveChapters.Of(spec, log, words),
+            .. new PlanChapters(spec, run, timeline, words).All(), .. ProcedureChapters.Of(spec, timeline),
+            .. LiveChapters.Of(spec, timeline, words),
         ];
         Chapter[] problems = [.. troubles.All()];
         Chapter[] All(bool byWave) => [.. plan, .. nodes.All(byWave), .. problems];

@@ -10,7 +10,8 @@ using static System.FormattableString;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>The headline of a run's story, and its chapters on what went wrong.</summary>
-internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, RecordedTimeline log, StoryWords words)
+internal sealed partial class TroubleChapters(
+    RunSpec spec, Measurement run, RecordedTimeline timeline, StoryWords words)
 {
     private readonly IReadOnlyList<RunSymptom> symptoms = Symptoms.Alone(run);
 
@@ -18,8 +19,8 @@ internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, Rec
         .Where(one => one.Divergence is not null).OrderBy(one => one.Divergence!.At)];
 
     /// <inheritdoc cref="RunStory.View"/>
-    public ulong? View => Main?.View ?? diverged.Min(one => (ulong?)log.Views.After(one.Divergence!.At))
-        ?? run.Health?.Overloads.Min(one => (ulong?)log.Views.After(one.During.From));
+    public ulong? View => Main?.View ?? diverged.Min(one => (ulong?)timeline.Views.After(one.Divergence!.At))
+        ?? run.Health?.Overloads.Min(one => (ulong?)timeline.Views.After(one.During.From));
 
     /// <inheritdoc cref="RunStory.CollectionStalls"/>
     public Outage[] CollectionStalls => [.. Disruptions
@@ -48,7 +49,7 @@ internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, Rec
             : [];
 
     private (SimTime At, ulong Block)? FirstIncorrectSeal =>
-        log.Events.FindAll(one => one.Kind is LandmarkKind.IncorrectSeal) is [var first] ? (first.At, first.Block)
+        timeline.Events.FindAll(one => one.Kind is LandmarkKind.IncorrectSeal) is [var first] ? (first.At, first.Block)
         : run.Divergence is { WrongSealAt: { } at, Heights.FirstIncorrectSeal: { } block } ? (at, block)
         : null;
 
@@ -132,7 +133,7 @@ internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, Rec
         if (one == Main && Onset is not [])
         {
             yield return new Chapter(one.During.From, ChapterKind.Trouble, "Leaders that still run finalize "
-                + Invariant($"up to block {log.Finalized.At(one.During.From)}, as two consecutive views suffice. ")
+                + Invariant($"up to block {timeline.Finalized.At(one.During.From)}, as two consecutive views suffice. ")
                 + "Then finalization halts.");
             yield break;
         }
@@ -182,12 +183,13 @@ internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, Rec
     private string Reason(Disruption one)
     {
         if (!IsPlanned(one)) return $"{CauseText.Because(one.Obstacle)}.";
-        return ", as planned" + (IsAtBoundary(one) ? new BoundaryPause(spec, log, one).Reason : ".");
+        return ", as planned" + (IsAtBoundary(one) ? new BoundaryPause(spec, timeline, one).Reason : ".");
     }
 
     private string[] Involved(Disruption one)
     {
-        if (IsPlanned(one) && new BoundaryPause(spec, log, one).Awaited is [_, ..] nodes) return words.Names(nodes);
+        if (IsPlanned(one) && new BoundaryPause(spec, timeline, one).Awaited is [_, ..] nodes)
+            return words.Names(nodes);
         return [.. one.Obstacle.Nodes.Where(node => node.How is not NodeStallState.Result
             || one.Obstacle.Cause is not StallCause.RefusedChunk).Select(node => node.Name)];
     }
@@ -212,7 +214,7 @@ internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, Rec
     private (string Begins, string Ends) Effect(Disruption one, bool hasLength)
     {
         string length = hasLength ? $" for {Length(one)}" : "", stops = $"{one.Of} stops{length}";
-        long next = log.Finalized.At(one.During.From) + 1;
+        long next = timeline.Finalized.At(one.During.From) + 1;
         string block = Invariant($"block {(one.Of is StalledStage.Finalization ? next : (long)one.Obstacle.Height)}");
         string resumes = $"{one.Of} resumes" + (Sequel(one) is null ? "" : " for a few blocks");
         return one.Of switch
@@ -260,7 +262,7 @@ internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, Rec
 
     private IEnumerable<Chapter> Stuck() =>
         from same in (run.Divergence?.Cases ?? []).Where(one => one.IsStuck)
-            .GroupBy(one => new CaseText(spec, run).RefusedStart(one.Node, log) ?? Occasion(one))
+            .GroupBy(one => new CaseText(spec, run).RefusedStart(one.Node, timeline) ?? Occasion(one))
         let nodes = same.Select(one => one.Node).Distinct().ToArray()
         let text = Sentence(words.Clause(nodes, $"get stuck {same.Key}"))
         select new Chapter(same.Min(one => one.Idle!.Value.From), ChapterKind.Trouble, text)
@@ -281,12 +283,12 @@ internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, Rec
         ChainHeights? heights = run.Divergence?.Heights;
         if (FirstIncorrectSeal is var (at, wrong))
             yield return Sealed(at, wrong, "with an incorrect result");
-        if (heights?.UnplannedChange is { } changed && (long)changed <= log.Sealed.Last)
-            yield return Sealed(StepSeries.Time(log.Sealed.Steps.First(one => one.Value >= (long)changed).At), changed,
-                "under the new rules, by chance");
-        foreach (TimelineEvent one in log.Events.Where(one => one.Kind is LandmarkKind.EmergencySeal))
+        if (heights?.UnplannedChange is { } changed && (long)changed <= timeline.Sealed.Last)
+            yield return Sealed(StepSeries.Time(timeline.Sealed.Steps.First(one => one.Value >= (long)changed).At),
+                changed, "under the new rules, by chance");
+        foreach (TimelineEvent one in timeline.Events.Where(one => one.Kind is LandmarkKind.EmergencySeal))
             yield return Sealed(one.At, one.Block, "without approvals, by emergency sealing");
-        foreach (TimelineEvent one in log.Events.Where(one => one.Kind is LandmarkKind.UnapprovedSeal))
+        foreach (TimelineEvent one in timeline.Events.Where(one => one.Kind is LandmarkKind.UnapprovedSeal))
             yield return Sealed(one.At, one.Block, "without approvals, by a leader that requires none");
     }
 
@@ -295,11 +297,11 @@ internal sealed partial class TroubleChapters(RunSpec spec, Measurement run, Rec
 
     private Chapter End()
     {
-        if (log.Finalized.Last == 0)
-            return new Chapter(log.EndedAt, ChapterKind.Outcome, "The run ends without a finalized block.");
-        string text = Invariant($"The run ends with block {log.Finalized.Last} finalized")
-            + (run.FinalizedBlocks is null ? Invariant($" and block {log.Sealed.Last} sealed.") : ".");
-        return new Chapter(log.EndedAt, ChapterKind.Progress, text) { Block = (ulong)log.Finalized.Last };
+        if (timeline.Finalized.Last == 0)
+            return new Chapter(timeline.EndedAt, ChapterKind.Outcome, "The run ends without a finalized block.");
+        string text = Invariant($"The run ends with block {timeline.Finalized.Last} finalized")
+            + (run.FinalizedBlocks is null ? Invariant($" and block {timeline.Sealed.Last} sealed.") : ".");
+        return new Chapter(timeline.EndedAt, ChapterKind.Progress, text) { Block = (ulong)timeline.Finalized.Last };
     }
 
     public static string Detectors(DivergenceCase[] cases) => Joined(cases.Select(one => one.Divergence!.DetectedBy)

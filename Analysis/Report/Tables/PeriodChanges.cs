@@ -31,7 +31,7 @@ internal static class PeriodChanges
     private static Prose Cell(SamplePeriods sample, string latency, Period period)
     {
         if (sample.Change(latency, period) is not { } change) return "-";
-        MetricFormatter amounts = new(latency, [sample.In(latency, period)?.Value], change.Value);
-        return amounts.Paired(change) + (change.Runs < sample.Runs ? Prose.Say($" (n={change.Runs})") : "");
+        MetricFormatter format = new(latency, [sample.In(latency, period)?.Value], change.Value);
+        return format.Paired(change) + (change.Runs < sample.Runs ? Prose.Say($" (n={change.Runs})") : "");
     }
 }

@@ -39,8 +39,8 @@ internal sealed class ResultCells(ScenarioResult result)
         bool isDeciding = Deciding is [] || Deciding.Contains(PeriodMetrics.Plain(metric));
         // A rare harm to a deciding metric shows in its mean.
         MetricEstimate told = isDeciding ? one : one with { SkewedMean = null };
-        MetricFormatter amounts = new(metric, [value.Value], isDeciding ? SmallestGap(metric) : null);
-        return new KeyCell(ResultTables.Cell(result, amounts, told)) { Figure = amounts.Of(value) };
+        MetricFormatter format = new(metric, [value.Value], isDeciding ? SmallestGap(metric) : null);
+        return new KeyCell(ResultTables.Cell(result, format, told)) { Figure = format.Of(value) };
     }
 
     public KeyCell? CalculatedRisk(RatePerCase rate, string set, string condition) =>

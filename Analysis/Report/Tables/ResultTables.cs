@@ -61,10 +61,10 @@ internal static class ResultTables
         _ => throw new InvalidOperationException($"{place} has no text"),
     };
 
-    public static Prose Cell(ScenarioResult result, MetricFormatter amounts, MetricEstimate? one)
+    public static Prose Cell(ScenarioResult result, MetricFormatter format, MetricEstimate? one)
     {
         if (one?.Estimate is not { } estimate) return "-";
-        Figure figure = amounts.Of(estimate);
+        Figure figure = format.Of(estimate);
         Prose text = estimate.Low >= 0 ? figure.Compact : figure.Wide;
         if (one.RunsWithAny is { Share: { } share } any)
         {
@@ -72,7 +72,7 @@ internal static class ResultTables
                 + Say($" ({Figure.Of(share, Notation.WholePercent).Interval(UnitAt.Last)})");
         }
 
-        return text + (one.SkewedMean is { } mean ? $", mean {amounts.Number(mean)}" : "")
+        return text + (one.SkewedMean is { } mean ? $", mean {format.Number(mean)}" : "")
             + (estimate.Runs == result.Seeds ? "" : Invariant($" (n={estimate.Runs})"));
     }
 

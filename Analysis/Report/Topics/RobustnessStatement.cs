@@ -100,18 +100,18 @@ internal static class RobustnessStatement
     /// </summary>
     public static IEnumerable<SummaryTable> Tables(RobustnessResult robustness) =>
         from metric in robustness.WorstCases.GroupBy(worst => worst.Metric)
-        let amounts = new MetricFormatter(metric.Key, metric.Select(worst => worst.Estimate?.Value))
-        select new SummaryTable($"{MetricFormatter.Capitalized(amounts.Label)}: "
-                + (amounts.IsOfWindow ? "means" : "medians unless marked"),
+        let format = new MetricFormatter(metric.Key, metric.Select(worst => worst.Estimate?.Value))
+        select new SummaryTable($"{MetricFormatter.Capitalized(format.Label)}: "
+                + (format.IsOfWindow ? "means" : "medians unless marked"),
             ["", "cases lost", "as assumed", "worst case", "where"],
             [
                 .. metric.Select(worst => (Prose[])
                 [
                     worst.Set, Invariant($"{robustness.LostBy(worst.Set)}/{robustness.DistinctCases}"),
-                    amounts.Cell(robustness.Cases[0].Estimates.FirstOrDefault(one =>
+                    format.Cell(robustness.Cases[0].Estimates.FirstOrDefault(one =>
                         (one.Metric, one.Set) == (worst.Metric, worst.Set))?.Estimate),
                     worst.HaltedRuns > 0 ? Invariant($"halts in {worst.HaltedRuns}/{worst.Runs}")
-                        : amounts.Cell(worst.Estimate),
+                        : format.Cell(worst.Estimate),
                     MetricFormatter.Heading(worst.Case),
                 ]),
             ], []);
@@ -139,10 +139,10 @@ internal static class RobustnessStatement
     private static Prose Worst(RobustnessResult robustness)
     {
         if (robustness.WorstCases is not [var worst, ..]) return "No primary metric has a worst case.";
-        MetricFormatter amounts = new(worst.Metric, [worst.Estimate?.Value]);
+        MetricFormatter format = new(worst.Metric, [worst.Estimate?.Value]);
         Prose start = Invariant($"In the worst of {Count(robustness.DistinctCases, "case")}, ")
             + (worst.HaltedRuns > 0 ? Invariant($"the chain halts in {worst.HaltedRuns} of {Count(worst.Runs, "run")}")
-                : Say($"{amounts.Called} is {(worst.Estimate is { } value ? amounts.Text(value) : "not measured")}"));
+                : Say($"{format.Called} is {(worst.Estimate is { } value ? format.Text(value) : "not measured")}"));
         return $"{start}, " + $"{Where(robustness.Cases.First(one => one.Name == worst.Case))}.";
     }
 }

@@ -104,12 +104,12 @@ internal static class SensitivityStatement
     /// <summary>A row per model variant, the most influential assumption first.</summary>
     public static SummaryTable Table(SensitivityAnswer answer)
     {
-        MetricFormatter amounts = AmountsOf(answer);
+        MetricFormatter format = AmountsOf(answer);
         VariantEffect[] rows = [answer.Assumed, .. answer.Variants];
         bool isDifference = answer.Reference is not null;
         string level = rows.Max(one => one.Shift?.Level) is { } known ? Invariant($" ({100 * known:0}% CI)") : "";
         return new SummaryTable(
-            MetricFormatter.Capitalized(amounts.Label)
+            MetricFormatter.Capitalized(format.Label)
                 + (isDifference ? $", {answer.Set} minus {answer.Reference}" : "")
                 + (answer.Assumed.Estimate?.Statistic is Statistic.Mean or Statistic.Share ? ": means" : ": medians"),
             ["", isDifference ? "difference" : "value", $"paired shift{level}",
@@ -118,9 +118,9 @@ internal static class SensitivityStatement
                 .. rows.Select(one => (Prose[])
                 [
                     one.Name,
-                    one == answer.Assumed && one.Estimate is { } assumed ? amounts.Of(assumed, isDifference).Wide
-                        : amounts.Cell(one.Estimate, isDifference),
-                    one.Shift is null ? "" : amounts.Paired(one.Shift),
+                    one == answer.Assumed && one.Estimate is { } assumed ? format.Of(assumed, isDifference).Wide
+                        : format.Cell(one.Estimate, isDifference),
+                    one.Shift is null ? "" : format.Paired(one.Shift),
                     .. isDifference ? [Verdict(one)] : (string[])[],
                 ]),
             ], [])
@@ -133,9 +133,9 @@ internal static class SensitivityStatement
     public static Prose? Values(SensitivityAnswer answer)
     {
         if (answer.Assumed.Estimate is not { } assumed) return null;
-        MetricFormatter amounts = AmountsOf(answer);
-        return Say($"The {(answer.Reference is null ? "value" : "difference")} is {amounts.Text(assumed)} as assumed")
-            + (amounts.Interval(assumed) is { } interval ? Say($" ({interval})") : "")
+        MetricFormatter format = AmountsOf(answer);
+        return Say($"The {(answer.Reference is null ? "value" : "difference")} is {format.Text(assumed)} as assumed")
+            + (format.Interval(assumed) is { } interval ? Say($" ({interval})") : "")
             + Say($" and ranges from {Range(answer, null)} over the tested variants.");
     }
 

@@ -48,11 +48,11 @@ internal static class SingleSetText
     {
         if (result.Problems.FirstOrDefault(problem => problem is { IsHalt: true, Condition: null }) is not { } halt
             || MainOf(result) is not { } main) return null;
-        MetricFormatter amounts = new(main.Metric, [main.Estimate?.Value]);
+        MetricFormatter format = new(main.Metric, [main.Estimate?.Value]);
         string cause = halt.Kind is ProblemKind.Fork ? "fork" : "halt";
         if (main.Estimate is not { Censoring: Bound.None } estimate || halt.Kind is ProblemKind.Fork)
-            return $"Because of the {cause}, {amounts.Called} cannot be estimated.";
-        Prose value = $"{amounts.Subject} {amounts.Text(estimate)}.";
+            return $"Because of the {cause}, {format.Called} cannot be estimated.";
+        Prose value = $"{format.Subject} {format.Text(estimate)}.";
         return estimate is { Statistic: Statistic.Median, Runs: > 1 } ? Say($"In the median run, {value}")
             : MetricFormatter.Capitalized(value);
     }
@@ -91,19 +91,19 @@ internal static class SingleSetText
             return Say($"{MetricFormatter.Capitalized(alone.Subject)} {alone.Text(value)}{where}.");
         }
 
-        MetricFormatter amounts = new(result.Labelled(main.Metric), [estimate.Value]);
-        Prose start = $"{MetricFormatter.Capitalized(amounts.Subject)} {amounts.Text(estimate)}";
+        MetricFormatter format = new(result.Labelled(main.Metric), [estimate.Value]);
+        Prose start = $"{MetricFormatter.Capitalized(format.Subject)} {format.Text(estimate)}";
         start += PeriodText.OverWholeRun(result, main.Metric, main.Condition);
         Prose remark = main switch
         {
             { RunsWithAny: { } any } => Invariant($" (any in {any.Events} of {Count(any.Total, "run")})"),
             { Estimate.Censoring: not Bound.None } => "",
-            { SkewedMean: { } mean } => Say($" in the median run, but {amounts.Text(mean)} on average"),
-            _ => amounts.Interval(estimate) is { } interval ? Say($" ({interval})") : "",
+            { SkewedMean: { } mean } => Say($" in the median run, but {format.Text(mean)} on average"),
+            _ => format.Interval(estimate) is { } interval ? Say($" ({interval})") : "",
         };
         MetricEstimate? worst = Worst(others.Where(one => one.Estimate!.Censoring is not Bound.InPart), estimate.Value);
         Prose under = worst is null ? ""
-            : Say($", and {amounts.Text(worst.Estimate!)}{MetricFormatter.Under(worst.Condition, result)}");
+            : Say($", and {format.Text(worst.Estimate!)}{MetricFormatter.Under(worst.Condition, result)}");
         return $"{start}{remark}{under}.";
     }
 
