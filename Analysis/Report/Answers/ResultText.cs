@@ -15,8 +15,8 @@ public static class ResultText
         ArmLabels labels = new(result);
         ScenarioResult labelled = labels.Labelled();
         Diagnostic[] findings = FindingCatalogue.Of(labelled, isShort);
-        Statement statement =
-            Composer.Of(labelled, TopicCatalogue.Of(labelled, labels.Marked() ?? labelled, findings), findings);
+        Claims?[] topics = TopicCatalogue.Collect(labelled, labels.Marked() ?? labelled, findings);
+        Statement statement = Composer.Of(labelled, topics, findings);
         SetDescriptions sets = new(result);
         return statement with
         {

@@ -10,20 +10,19 @@ internal static class TopicCatalogue
     /// <param name="result">The result, with the labels of its arms.</param>
     /// <param name="marked">The same with a mark on each set that flow-go lacks. A conclusion names sets by these, as
     /// it may be quoted alone.</param>
-    public static Claims?[] Of(ScenarioResult result, ScenarioResult marked, Diagnostic[] findings)
+    public static Claims?[] Collect(ScenarioResult result, ScenarioResult marked, Diagnostic[] findings)
     {
         if (result is { PlannedRuns: 0, Sensitivity.Inputs: not null }) return [InputStatement.Of(result)];
         if (result.Runs == 0) return [new(Topic.Study) { Conclusion = "No run has a result." }];
         if (result is { Estimates.Count: 0, NotStored: [NotStored.ScenarioFile, ..] })
             return [new(Topic.Study) { Conclusion = "These runs have no answer without their scenario file." }];
-        ScenarioResult? own = result.Subject is AnswerSubject.Metrics ? result.Lowest?.VersusOwn : null;
-        Claims study = own is null ? Study(result, marked)
-            : Study(own, new ArmLabels(own).Marked() ?? own) with { Tables = [ResultBlocks.Details(result)] };
+
+        // A sweep's first cell may be a mere corner of its grid. The cell with the file's values is then the baseline.
+        ScenarioResult? versusOwn = result.Subject is AnswerSubject.Metrics ? result.Lowest?.VersusOwn : null;
+        Claims study = versusOwn is null ? DescribeStudy(result, marked) : DescribeVersusOwn(result, versusOwn);
         if (AnswerForm.IsOfOutcomes(result)) study = new OutcomeAnswer(new Outcomes(result, findings)).AddedTo(study);
-        bool isRanked = study is { Favoured.Count: > 0, Key: null } && LatencySubject.DescribesSets(result)
-            && result.Subject is not AnswerSubject.Liveness;
-        if (isRanked || study.Has(ClaimRank.Drawback))
-            study = study with { Outline = new DrawbackSummary(own ?? result).Text() };
+        if (RanksSets(result, study) || study.Has(ClaimRank.Drawback))
+            study = study with { Outline = new DrawbackSummary(versusOwn ?? result).Text() };
         return
         [
             SymptomClaims.Of(result),
@@ -35,7 +34,7 @@ internal static class TopicCatalogue
             ImpactText.Of(result),
             LoadClaims.Of(result),
             study,
-            SweepOpening.Of(own ?? result),
+            SweepOpening.Of(versusOwn ?? result),
             LowestCellText.Of(result),
             CurveText.OfStudy(result),
             SlownessText.Of(result),
@@ -57,17 +56,24 @@ internal static class TopicCatalogue
 
     private static bool IsOfArms(ScenarioResult result) => result.Arms.Count > 0 && result.Subject.IsOfUpgrade();
 
-    private static Claims Study(ScenarioResult result, ScenarioResult marked)
+    private static bool RanksSets(ScenarioResult result, Claims study) => study is { Favoured.Count: > 0, Key: null }
+        && LatencySubject.DescribesSets(result) && result.Subject is not AnswerSubject.Liveness;
+
+    /// <summary>The sentences take the file's own cell as the baseline, but the details keep the sweep's.</summary>
+    private static Claims DescribeVersusOwn(ScenarioResult sweep, ScenarioResult versusOwn)
+    {
+        Claims claims = DescribeStudy(versusOwn, new ArmLabels(versusOwn).Marked() ?? versusOwn);
+        return claims with { Tables = [ResultBlocks.Details(sweep)] };
+    }
+
+    private static Claims DescribeStudy(ScenarioResult result, ScenarioResult marked)
     {
         if (IsOfArms(result)) return new ArmText(result).Of(marked);
 
         // Without a primary metric, the metrics are only evidence. A curve adds its own.
-        if ((AnswerForm.IsOfOutcomes(result) && result is { Curve: null, Committees: null })
-            || (result.Subject.IsOfUpgrade() && result.Scoreboard.Count == 0))
-        {
-            return new Claims(Topic.Study)
-            { Tables = MetricTables(result), Favoured = LivenessText.Favoured(result), MayLead = false };
-        }
+        bool tellsOutcomes = AnswerForm.IsOfOutcomes(result) && result is { Curve: null, Committees: null };
+        bool isUnscoredUpgrade = result.Subject.IsOfUpgrade() && result.Scoreboard.Count == 0;
+        if (tellsOutcomes || isUnscoredUpgrade) return ListEvidence(result);
 
         return result.Subject switch
         {
@@ -77,16 +83,20 @@ internal static class TopicCatalogue
             AnswerSubject.Tune => new TuneText(result, result.Tune!).Of(),
             AnswerSubject.Sensitivity => SensitivityStatement.Of(result, marked),
             AnswerSubject.Robustness => RobustnessStatement.Of(result, marked),
-            _ => OfSets(result, marked),
+            _ => DescribeSets(result, marked),
         };
     }
 
-    private static IReadOnlyList<SummaryTable> MetricTables(ScenarioResult result) =>
-        result.Estimates.Count == 0 ? [] : [ResultBlocks.Details(result)];
-
-    private static Claims OfSets(ScenarioResult result, ScenarioResult marked) => result switch
+    private static Claims ListEvidence(ScenarioResult result) => new(Topic.Study)
     {
-        { Estimates.Count: 0 } => Scores(result.Scoreboard),
+        Tables = result.Estimates.Count == 0 ? [] : [ResultBlocks.Details(result)],
+        Favoured = LivenessText.Favoured(result),
+        MayLead = false,
+    };
+
+    private static Claims DescribeSets(ScenarioResult result, ScenarioResult marked) => result switch
+    {
+        { Estimates.Count: 0 } => DescribeScores(result.Scoreboard),
         { Curve: { } curve } => new CurveText(result).Of(curve),
         { Committees: { } committees } => new CurveText(result).Of(committees),
         _ when LoadText.Leads(result) => new Claims(Topic.Study)
@@ -98,7 +108,7 @@ internal static class TopicCatalogue
         _ => DecisionText.Of(result, marked),
     };
 
-    private static Claims Scores(IReadOnlyList<ScoreResult> scores)
+    private static Claims DescribeScores(IReadOnlyList<ScoreResult> scores)
     {
         if (scores.Count == 0) return new Claims(Topic.Study);
         SummaryTable table = new("Seeds that meet each criterion",
@@ -109,18 +119,22 @@ internal static class TopicCatalogue
                         Invariant($"{score.Met}/{score.Seeds} {score.Verdict}"))]),
             ], []);
         IEnumerable<string> clauses = scores.GroupBy(score => score.Strategy)
-            .GroupBy(own => Met([.. own]), own => own.Key)
-            .Select(same => $"{same.Key} with {Strings.Joined(same, "and")}");
-        string met = $"Criteria met in every seed: {string.Join("; ", clauses)}.";
-        return new Claims(Topic.Study) { Details = [met], Tables = [table], Key = table };
+            .GroupBy(strategy => NameMetCriteria([.. strategy]), strategy => strategy.Key)
+            .Select(strategies => $"{strategies.Key} with {Strings.Joined(strategies, "and")}");
+        string summary = $"Criteria met in every seed: {string.Join("; ", clauses)}.";
+        return new Claims(Topic.Study) { Details = [summary], Tables = [table], Key = table };
     }
 
     /// <summary>Names the criteria that a strategy meets, or those that it misses if they are fewer.</summary>
-    private static string Met(ScoreResult[] scores)
+    private static string NameMetCriteria(ScoreResult[] scores)
     {
-        var isMet = scores.ToLookup(one => one.Met == one.Seeds && one.Seeds > 0, one => $"'{one.Criterion}'");
-        if (isMet.Count == 1) return isMet.Contains(true) ? "all" : "none";
-        return isMet[false].Count() < isMet[true].Count() ? $"all but {Strings.Joined(isMet[false], "and")}"
-            : $"only {Strings.Joined(isMet[true], "and")}";
+        var byMet = scores.ToLookup(IsMet, score => $"'{score.Criterion}'");
+        (string[] met, string[] missed) = ([.. byMet[true]], [.. byMet[false]]);
+        if (missed is []) return "all";
+        if (met is []) return "none";
+        return missed.Length < met.Length ? $"all but {Strings.Joined(missed, "and")}"
+            : $"only {Strings.Joined(met, "and")}";
+
+        static bool IsMet(ScoreResult score) => score.Met == score.Seeds && score.Seeds > 0;
     }
 }

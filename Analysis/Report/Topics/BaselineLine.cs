@@ -48,7 +48,7 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Rea
     private string Beats(string set, string[] explained)
     {
         string claim = $"{names.Set(set)} beats {Baseline}"
-            + (IsBaselineRuledOut ? ", which is ruled out" : DecisionLine.Proviso(result, standing.ContrastsOf(set)));
+            + (IsBaselineRuledOut ? ", which is ruled out" : DecisionLine.Qualify(result, standing.ContrastsOf(set)));
         string? flaw = Flaw(set), rivals = Rivals(set, explained);
         if (rivals is null) return flaw is null ? $"{claim}." : $"{claim}, but {flaw}.";
         return flaw is null ? $"{claim}; it {rivals}." : $"{claim}, but {flaw}. It {rivals}.";

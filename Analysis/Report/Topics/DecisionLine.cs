@@ -25,101 +25,104 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
             || decision.PlaceOf(decision.Standing.Baseline).Place < SetPlace.BreaksLimit);
 
     /// <summary>The words without which a verdict on some comparisons would say too much; empty for none.</summary>
-    public static string Proviso(ScenarioResult result, IReadOnlyList<Contrast> aims)
+    public static string Qualify(ScenarioResult result, IReadOnlyList<Contrast> aims)
     {
-        Contrast[] gains = [.. aims.Where(one => one.IsGain)];
-        if (gains is [] && aims.Any(one => one.Prevails)) return " if halted runs count at their worst";
+        Contrast[] gains = [.. aims.Where(aim => aim.IsGain)];
+        if (gains is [] && aims.Any(aim => aim.Prevails)) return " if halted runs count at their worst";
         bool hidesRareRuns = OutageText.AreRare(result) || gains.Any(gain => gain.IsMeanUnknown);
         return hidesRareRuns && gains.Any(gain => gain.IsOfMostRuns) ? " in typical runs" : "";
     }
 
     public string Text()
     {
-        if (decision.Outcome is DecisionOutcome.NoneEligible) return Sentence("no set qualifies");
-        if (Why.IsObstacle) return Open();
-        if (IsAboutBaseline) return AboutBaseline();
-        if (decision.Outcome is DecisionOutcome.Winner) return Winners();
-        if (leaders is [var only] && decision.At(SetPlace.Unbeaten).Except(leaders).ToArray() is [_, ..] others)
-            return $"{Scope}{names.Set(only)} diverges in significantly fewer runs than {names.Sets(others)}.";
+        if (decision.Outcome is DecisionOutcome.NoneEligible) return MakeSentence("no set qualifies");
+        if (Why.IsObstacle) return StateNoVerdict();
+        if (IsAboutBaseline) return CompareWithBaseline();
+        if (decision.Outcome is DecisionOutcome.Winner) return StateWinners();
+
+        // An unbeaten set is no leader if it diverges in significantly more runs.
+        string[] lessSafe = [.. decision.At(SetPlace.Unbeaten).Except(leaders)];
+        if (leaders is [var only] && lessSafe is not [])
+            return $"{Scope}{names.Set(only)} diverges in significantly fewer runs than {names.Sets(lessSafe)}.";
         return decision.Outcome switch
         {
-            DecisionOutcome.TradeOff => Sentence($"it is a trade-off between {InRankOrder()}"),
-            DecisionOutcome.Equivalent => Equivalents(),
+            DecisionOutcome.TradeOff => MakeSentence($"it is a trade-off between {NameLeaders()}"),
+            DecisionOutcome.Equivalent => StateEquivalence(),
             DecisionOutcome.Unranked when decision.FalseGains is [var gain, ..] =>
-                Sentence($"no set wins: {Worded(new(OpenReason.SlowerNetwork, gain)).Statement()}"),
-            DecisionOutcome.Unranked => Sentence("the sets differ, but no direction is better"),
-            _ => Open(),
+                MakeSentence($"no set wins: {Explain(new(OpenReason.SlowerNetwork, gain)).Statement()}"),
+            DecisionOutcome.Unranked => MakeSentence("the sets differ, but no direction is better"),
+            _ => StateNoVerdict(),
         };
     }
 
     /// <param name="clause">It does not begin with a set's name, which must keep its case.</param>
-    private string Sentence(string clause) => $"{MetricFormatter.Capitalized(Scope + clause)}.";
+    private string MakeSentence(string clause) => $"{MetricFormatter.Capitalized(Scope + clause)}.";
 
     private NoVerdict Why => field ??= NoVerdict.Find(result, decision);
 
     /// <summary>After a line about the baseline, a reason is a sentence of its own.</summary>
-    private NoVerdictText Worded(NoVerdict why) => new(result, why, names.Set)
+    private NoVerdictText Explain(NoVerdict why) => new(result, why, names.Set)
     {
         Rivals = () => leaders.Length == result.Sets.Count ? "the sets" : names.Sets(leaders),
         IsFirst = IsAboutBaseline && !why.IsObstacle,
     };
 
-    private string Open() => $"{(IsInFlowGo ? Scope : "No verdict: ")}{Worded(Why).Statement()}.";
+    private string StateNoVerdict() => $"{(IsInFlowGo ? Scope : "No verdict: ")}{Explain(Why).Statement()}.";
 
-    private string InRankOrder() => OverrideText.Named(leaders, names.Set);
+    private string NameLeaders() => OverrideText.Named(leaders, names.Set);
 
-    private string AboutBaseline()
+    private string CompareWithBaseline()
     {
         BaselineLine line = new(result, decision, names);
         if (decision.Standing.Candidate is not { } candidate)
         {
-            string opening = Sentence($"no set is shown to beat {names.Set(decision.Standing.Baseline)}");
-            return $"{opening} {line.Tendency() ?? $"{Worded(Why).Statement()}."}";
+            string opening = MakeSentence($"no set is shown to beat {names.Set(decision.Standing.Baseline)}");
+            return $"{opening} {line.Tendency() ?? $"{Explain(Why).Statement()}."}";
         }
 
-        if (HindranceAmongRivals() is not { } hindrance) return Scope + line.About(candidate, explained: []);
+        if (ExplainRivals() is not { } reason) return Scope + line.About(candidate, explained: []);
         // Two sets with a significant difference must not also be called "not separated".
         string[] pair = [decision.Leader!, decision.Reference!];
         bool isExplained = decision.Gains is not [] && pair.Contains(candidate);
-        return $"{Scope}{line.About(candidate, isExplained ? pair : [])} {hindrance}.";
+        return $"{Scope}{line.About(candidate, isExplained ? pair : [])} {reason}.";
     }
 
     /// <summary>The line on the baseline already says what keeps a set from beating that, and which are equivalent.
     /// </summary>
-    private string? HindranceAmongRivals()
+    private string? ExplainRivals()
     {
         if (decision is { Outcome: DecisionOutcome.Winner } or { Open: [], Gains: [] }) return null;
         string baseline = decision.Standing.Baseline;
         if (decision.Leader == baseline || decision.Reference == baseline) return null;
-        return Why.NeedsSeeds || Why.Reason is OpenReason.SlowerNetwork ? null : Worded(Why).Statement();
+        return Why.NeedsSeeds || Why.Reason is OpenReason.SlowerNetwork ? null : Explain(Why).Statement();
     }
 
-    private string Equivalents()
+    private string StateEquivalence()
     {
         bool areAllInRange = result.Sweep is { Range.Count: > 2 } sweep && leaders.ToHashSet().SetEquals(sweep.Range);
-        if (!areAllInRange) return $"{Scope}{names.Sets(leaders)} are equivalent{ButLosses()}.";
+        if (!areAllInRange) return $"{Scope}{names.Sets(leaders)} are equivalent{NoteLosses()}.";
         // The costs at the threshold precede this, so it must say in what they are equivalent.
         string metrics = Joined(result.PrimaryMetrics.Select(names.Metric), "and");
-        return $"The values that qualify are equivalent in {metrics}{ButLosses()}.";
+        return $"The values that qualify are equivalent in {metrics}{NoteLosses()}.";
     }
 
-    private string Winners()
+    private string StateWinners()
     {
-        if (leaders is [var only]) return Winner(only);
-        string among = AmongEligible() + Proviso();
+        if (leaders is [var only]) return StateWinner(only);
+        string among = LimitToEligible() + Qualify();
         if (leaders.Length <= MostWinners)
         {
             string equivalent = decision.AreEquivalent ? ", and are equivalent" : "";
-            return $"{Scope}{InRankOrder()} share the lead{among}{equivalent}{ButLosses()}.";
+            return $"{Scope}{NameLeaders()} share the lead{among}{equivalent}{NoteLosses()}.";
         }
 
         string standing = decision.AreEquivalent ? "equivalent" : "not ruled out";
         string others = $"{Count(leaders.Length - 1, "more set")} are {standing}";
-        return $"{Scope}{names.Set(leaders[0])} leads{among}; {others}{ButLosses()}.";
+        return $"{Scope}{names.Set(leaders[0])} leads{among}; {others}{NoteLosses()}.";
     }
 
     /// <summary>Names the tied sets that lose more; empty for none.</summary>
-    private string ButLosses()
+    private string NoteLosses()
     {
         string[] losing = [.. leaders.Where(set => result.LosesMore(set))];
         if (losing is []) return "";
@@ -127,32 +130,33 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
         return $", but {names.Sets(losing)} {(losing is [_] ? "loses" : "lose")} more transactions";
     }
 
-    private string Winner(string set)
+    private string StateWinner(string set)
     {
         string name = names.Set(set);
-        if (decision.Ranking.Count == 1) return Sentence($"only {name} remains");
-        if (decision.Ranking.Count(one => one.IsEligible) == 1) return Sentence($"only {name} {Qualifies()}");
-        if (Diverges(set)) return $"{Scope}{name} leads{AmongEligible()}{Proviso()}, although its nodes diverge.";
+        if (decision.Ranking.Count == 1) return MakeSentence($"only {name} remains");
+        if (decision.Ranking.Count(placed => placed.IsEligible) == 1)
+            return MakeSentence($"only {name} {SayQualifies()}");
+        if (Diverges(set)) return $"{Scope}{name} leads{LimitToEligible()}{Qualify()}, although its nodes diverge.";
         if (NoVerdict.Flaw(result, decision, set) is { } flaw)
-            return $"{Scope}{name} leads, but {Worded(flaw).Objection}.";
-        return $"{Scope}{name} is best{AmongEligible()}{Proviso()}.";
+            return $"{Scope}{name} leads, but {Explain(flaw).Objection}.";
+        return $"{Scope}{name} is best{LimitToEligible()}{Qualify()}.";
     }
 
     private bool Diverges(string set) => ReadoutLeads.CountsRuns(result)
         && result.Divergence!.Arms.Any(arm => arm.Set == set && arm.RunsWithDivergence.Events > 0);
 
-    private string Qualifies()
+    private string SayQualifies()
     {
         string verb = decision.At(SetPlace.LimitUnconfirmed) is [] ? "qualifies" : "is shown to qualify";
-        bool isSlower = decision.Open.Any(one => one is { IsDueToSlowness: true, Difference.Value: < 0 });
+        bool isSlower = decision.Open.Any(contrast => contrast is { IsDueToSlowness: true, Difference.Value: < 0 });
         return isSlower ? $"{verb}, but its latency is lower because it is the slower network" : verb;
     }
 
-    private string AmongEligible()
+    private string LimitToEligible()
     {
-        bool beatsTheRest = decision.Ranking.All(one => one.IsEligible || decision.Beats(leaders[0], one.Set));
+        bool beatsTheRest = decision.Ranking.All(rival => rival.IsEligible || decision.Beats(leaders[0], rival.Set));
         return beatsTheRest ? "" : " among the sets that qualify";
     }
 
-    private string Proviso() => Proviso(result, [.. decision.Gains, .. decision.Open]);
+    private string Qualify() => Qualify(result, [.. decision.Gains, .. decision.Open]);
 }

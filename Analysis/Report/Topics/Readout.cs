@@ -27,24 +27,24 @@ internal sealed class Readout(ScenarioResult result, Decision decision)
         var counts = DivergenceCounts.Of(result, Names);
         DecisionLine verdict = new(result, decision, Names) { IsInFlowGo = isInFlowGo };
         LeaderGains gains = new(result, decision) { Counted = counts?.ToldProblems ?? [] };
-        List<Prose> lines = [];
         if (AnswerForm.IsOfOutcomes(result))
         {
             // The outcomes have the counts.
-            return claims with { Details = [FollowsFrom(counts) ? null : verdict.Text(), .. gains.Lists(Names)] };
+            return claims with { Details = [IsImpliedBy(counts) ? null : verdict.Text(), .. gains.Lists(Names)] };
         }
 
+        List<Prose> lines = [];
         if (ReadoutLeads.CountsRuns(result))
             lines.Add(counts?.Text() ?? DivergenceText.Conclusion(ArmText.ByLabel(result)));
         // Without a divergence, only the calculated risk says how often to expect one.
         if (counts is null)
             lines.AddRange(result.Decides.Select(new ReadoutCounts(result, Names).CalculatedRisk).OfType<Prose>());
-        if (!FollowsFrom(counts)) lines.Add(verdict.Text());
+        if (!IsImpliedBy(counts)) lines.Add(verdict.Text());
         return claims with
         {
             Conclusion = lines[0],
             Qualifiers = lines.Skip(1),
-            Evidence = Evidence(gains),
+            Evidence = CollectEvidence(gains),
             Details = [.. ListExcluded(result, decision, Names)],
             Praised = [.. claims.Praised, .. gains.Praised],
             ToldProblems = gains.Counted,
@@ -56,26 +56,28 @@ internal sealed class Readout(ScenarioResult result, Decision decision)
         .Where(claim => hasLimits || claim.Rank is not ClaimRank.Detail).Select(claim => claim.Content));
 
     /// <summary>The values behind the decision. Without limits, a swept parameter has its whole curve.</summary>
-    private IEnumerable<Prose> Evidence(LeaderGains gains)
+    private IEnumerable<Prose> CollectEvidence(LeaderGains gains)
     {
         if (result.Sweep is not { } sweep || new LimitRange(result).Applies) return gains.Lists(Names);
         // A curve is of the base case, and lacks the sets that are listed beside the sweep.
-        bool hasAll = result.Conditions.Count == 1 && sweep.Sets.Count == result.Sets.Count;
+        bool showsAllSets = result.Conditions.Count == 1 && sweep.Sets.Count == result.Sets.Count;
         CurveText curve = new(result) { NamesAxis = Names.LacksKey };
         Names.LacksKey = false;
-        return hasAll ? curve.Sentences : curve.Sentences.Concat(gains.Lists(Names));
+        return showsAllSets ? curve.Sentences : curve.Sentences.Concat(gains.Lists(Names));
     }
 
     /// <summary>Whether the leaders are just the sets in which no node diverged.</summary>
-    private bool FollowsFrom(DivergenceCounts? counts)
+    private bool IsImpliedBy(DivergenceCounts? counts)
     {
         if (counts is null) return false;
         string[] leaders = ReadoutLeads.Leaders(result, decision);
-        // The counts also say all if the baseline is among several spared sets, and only sets that diverged are beaten.
-        bool isSettled = decision.Outcome is DecisionOutcome.Winner
-            || (decision is { Outcome: DecisionOutcome.Inconclusive or DecisionOutcome.Equivalent, Gains: [] }
-                && NoVerdict.Obstacle(result, decision) is null && leaders.All(BeatsEligibleSet));
+        bool isSettled = decision.Outcome is DecisionOutcome.Winner || IsTieOfSpared();
         return isSettled && leaders.ToHashSet().SetEquals(counts.Spared) && leaders.All(result.MayBeBest);
+
+        // The counts also say all if the baseline is among several spared sets, and only sets that diverged are beaten.
+        bool IsTieOfSpared() =>
+            decision is { Outcome: DecisionOutcome.Inconclusive or DecisionOutcome.Equivalent, Gains: [] }
+            && NoVerdict.Obstacle(result, decision) is null && leaders.All(BeatsEligibleSet);
 
         bool BeatsEligibleSet(string set) => decision.At(SetPlace.Beaten).Any(other => decision.Beats(set, other));
     }
@@ -85,20 +87,23 @@ internal sealed class Readout(ScenarioResult result, Decision decision)
     public static IEnumerable<string> ListExcluded(ScenarioResult result, Decision decision, ReadoutNames names)
     {
         LimitRange range = new(result);
-        if (Reasons(place => place >= SetPlace.BreaksLimit) is [_, ..] ruledOut) yield return $"Ruled out: {ruledOut}";
-        if (Reasons(place => place is SetPlace.LimitUnconfirmed) is [_, ..] open)
+        if (ListReasons(place => place >= SetPlace.BreaksLimit) is [_, ..] ruledOut)
+            yield return $"Ruled out: {ruledOut}";
+        if (ListReasons(place => place is SetPlace.LimitUnconfirmed) is [_, ..] open)
             yield return $"Not shown to qualify: {open}";
         string[] breaking =
             [.. ReadoutLeads.Leaders(result, decision).Where(set => LimitText.RarelyBroken(result, set).Any())];
         if (breaking is not []) yield return $"Some runs break a limit with {names.Sets(breaking)}.";
 
-        string Reasons(Func<SetPlace, bool> isListed) => string.Join("; ", decision.Ranking
-            .Where(one => isListed(one.Place) && (one.Place > SetPlace.BreaksLimit || !range.Tells(one.Set)))
-            .GroupBy(one => WhyExcluded(result, one), one => one.Set)
-            .Select(same => $"{(same.Count() == result.Sets.Count ? "every set" : names.Sets(same))} ({same.Key})"));
+        string ListReasons(Func<SetPlace, bool> isListed) => string.Join("; ",
+            from placed in decision.Ranking
+            // The range of a sweep has already said which of its levels break a limit.
+            where isListed(placed.Place) && (placed.Place > SetPlace.BreaksLimit || !range.Tells(placed.Set))
+            group placed.Set by ExplainExclusion(result, placed) into sets
+            select $"{(sets.Count() == result.Sets.Count ? "every set" : names.Sets(sets))} ({sets.Key})");
     }
 
-    private static string WhyExcluded(ScenarioResult result, PlacedSet set)
+    private static string ExplainExclusion(ScenarioResult result, PlacedSet set)
     {
         if (set.Place is SetPlace.SealsIncorrectly) return "incorrect seals";
         if (set.Place is SetPlace.Halts) return set.HarmKinds.Contains(Harm.Halt) ? "halt" : "halt, fork or violation";
