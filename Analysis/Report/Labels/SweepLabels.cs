@@ -142,10 +142,9 @@ internal static class SweepLabels
 
     /// <summary>A few sets among which each factor has its smallest and its largest value. Earlier sets are preferred.
     /// </summary>
-    /// <param name="factors">Which of the factors; null for all.</param>
-    public static string[] Ends(ScenarioResult result, IEnumerable<string> sets, Range? factors = null)
+    public static string[] Ends(ScenarioResult result, IEnumerable<string> sets)
     {
-        var all = sets.SelectMany(set => result.LevelsOf(set).Take(factors ?? Range.All), (set, level) => (set, level))
+        var all = sets.SelectMany(set => result.LevelsOf(set), (set, level) => (set, level))
             .Where(one => one.level.Value is not null).GroupBy(one => one.level.Factor);
         return [.. all.SelectMany(factor => (string[])
             [factor.MinBy(one => one.level.Value).set, factor.MaxBy(one => one.level.Value).set])

@@ -59,20 +59,14 @@ internal static class LimitText
         .Where(one => one.State is LimitState.Met).OrderByDescending(one => (double)one.Runs / one.OfRuns);
 
     /// <summary>A metric's bounds as a clause, such as <c>epoch end error is within 1 s</c>.</summary>
-    public static string Outcome(string metric, double? least, double? most) =>
-        $"{MetricFormatter.SubjectOf(MetricCatalogue.Named(metric))} "
-        + $"{Range(MetricCatalogue.Named(metric), least, most)}";
-
-    /// <summary>A pair of bounds as text, such as <c>within 1 s</c>.</summary>
-    public static string Range(
-        MetricDefinition metric, double? least, double? most, bool hasUnit = true, bool isSpan = false)
+    public static string Outcome(string name, double? least, double? most)
     {
-        string unit = metric.Unit is "share" || !hasUnit ? "" : $" {metric.Unit}";
-        return (least, most) switch
+        MetricDefinition metric = MetricCatalogue.Named(name);
+        string unit = metric.Unit is "share" ? "" : $" {metric.Unit}";
+        return $"{MetricFormatter.SubjectOf(metric)} " + (least, most) switch
         {
             ({ } min, { } max) when min == max => Invariant($"{max}{unit}"),
             ({ } min, { } max) when min == -max => Invariant($"within {max}{unit}"),
-            ({ } min, { } max) when isSpan => Invariant($"within {min}..{max}{unit}"),
             ({ } min, { } max) => Invariant($"{min} to {max}{unit}"),
             ({ } min, null) => Invariant($"at least {min}{unit}"),
             _ => Invariant($"at most {most}{unit}"),

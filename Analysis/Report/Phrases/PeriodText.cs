@@ -73,10 +73,8 @@ internal static partial class PeriodText
         Notation.Seconds.Range(periods.Min(one => one.RunSeconds), periods.Max(one => one.RunSeconds)).Text;
 
     /// <summary>A sentence on each period behind some metrics.</summary>
-    /// <param name="condition">Null for all conditions.</param>
-    public static IEnumerable<Prose> Notes(
-        ScenarioResult result, IEnumerable<string> metrics, string? condition = null) =>
-        metrics.SelectMany(metric => Of(result, metric, condition)).Distinct().Select(one =>
+    public static IEnumerable<Prose> Notes(ScenarioResult result, IEnumerable<string> metrics) =>
+        metrics.SelectMany(metric => Of(result, metric, condition: null)).Distinct().Select(one =>
             Say($"Whole-run latencies{MetricFormatter.Under(one.Condition, result)} cover "
                 + $"{Length([one])}, with a fault from "
             + $"{Notation.Seconds.Range(one.FromSeconds, one.UntilSeconds)}; longer runs would dilute it."));

@@ -73,8 +73,8 @@ internal sealed class CurveVerdicts(ScenarioResult result)
                 : "the sets",
         }.Statement();
 
-        string Named(IEnumerable<string> sets, string word = "and") => Capped(sets.Select(set =>
-            CurveLine.NameOf(result, set, own => own.Kind is FactorKind.Choice or FactorKind.Series)), word);
+        string Named(IEnumerable<string> sets) => Capped(sets.Select(set =>
+            CurveLine.NameOf(result, set, own => own.Kind is FactorKind.Choice or FactorKind.Series)), "and");
 
         string Winners()
         {
