@@ -42,7 +42,8 @@ internal static class VariantEvaluation
             },
             Report = ReportKind.Sensitivity,
             Sensitivity = study,
-            Complaints = [.. SensitivityText.Turns(study.Scenario, listed)],
+            Complaints = [.. listed.Where(answer => answer.IsReversed)
+                .Select(answer => SensitivityText.Change(study.Scenario, SensitivityAnswer.Of(answer)).Text)],
         };
     }
 
