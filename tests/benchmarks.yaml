@@ -85,6 +85,14 @@ scenarios:
     seeds: 1
     duration: { views: 6000 }         # shortened: { views: 1000 }
 
+  - name: tenth-offline
+    question: What do 2,000 views cost with 10 of 100 consensus nodes offline?
+    profile: mainnet-2026
+    nodes: { consensus: 100, collection: 0, execution: 0, verification: 0, access: 0 }
+    seeds: 1
+    duration: { views: 2000 }         # shortened: { views: 400 }
+    faults: [ { crash: { role: consensus, count: 10 }, during: 0s.. } ]
+
   - name: hundreds-upgrade
     question: What does a three-minute upgrade cost with at least 100 nodes in every role?
     profile: hundreds-each
