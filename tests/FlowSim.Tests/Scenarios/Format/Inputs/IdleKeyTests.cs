@@ -16,8 +16,8 @@ public sealed class IdleKeyTests
         + "roles: execution-and-verification, over: 1m } }";
 
     private static IEnumerable<string> Shipped => Repository.Files(".yaml").Where(path => path is "scenarios.yaml"
-        || ((string[])["Scenarios/Templates/", "Scenarios/Library/", "docs/"])
-            .Any(folder => path.StartsWith(folder, StringComparison.Ordinal)));
+        || ((string[])["Scenarios/Templates/", "Scenarios/Library/", "docs/", "tests/training.yaml"])
+            .Any(start => path.StartsWith(start, StringComparison.Ordinal)));
 
     [TestCaseSource(nameof(Shipped))]
     public void Every_key_of_a_template_library_scenario_or_example_takes_effect(string path) => Assert.That(

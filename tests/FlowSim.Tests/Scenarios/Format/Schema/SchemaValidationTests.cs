@@ -19,7 +19,7 @@ public sealed class SchemaValidationTests
         (string Name, string Text)[] files =
         [
             .. Repository.Files(".yaml").Where(path => !path.StartsWith("tests/", StringComparison.Ordinal))
-                .Select(path => (Name: path, Text: Repository.Text(path)))
+                .Append("tests/training.yaml").Select(path => (Name: path, Text: Repository.Text(path)))
                 .Where(file => Regex.IsMatch(file.Text, "(?m)^scenarios:")),
             .. Example.All.Where(block => block.Kind is "yaml")
                 .Select(block => (block.ToString(), ExampleTests.Whole(block.Text))),
