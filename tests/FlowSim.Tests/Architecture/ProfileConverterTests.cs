@@ -62,7 +62,12 @@ public sealed class ProfileConverterTests
     }
 
     [Test]
-    public void The_same_text_gives_the_same_bytes() => Assert.That(Encode(), Is.EqualTo(Encode()));
+    public void The_same_text_gives_the_same_bytes()
+    {
+        byte[] first = Encode();
+
+        Assert.That(Encode(), Is.EqualTo(first));
+    }
 
     [Test]
     public void The_file_names_the_method_and_its_sampled_type()
