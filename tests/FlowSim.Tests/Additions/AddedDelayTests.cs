@@ -25,23 +25,18 @@ public sealed class AddedDelayTests
     public static void AddTo(ChangedSources sources)
     {
         const string Format = "Scenarios/Product/Format/Keys/NetworkFormat.cs";
-        const string Property = "internal SimDuration StackDelay { get; init; }";
-        sources.AddLine("Simulator/Network/NetworkSpec.cs",
-            below: "public GossipSpec? Gossip { get; init; }", Property);
-        sources.AddLine("Simulator/Network/Links.cs",
-            below: "for (int i = 0; i < oneWay.Length; i++) oneWay[i] = [.. spec.OneWay[i]];",
-            "oneWay = Array.ConvertAll(oneWay, row => Array.ConvertAll(row, "
-            + "time => time < 0 ? time : time + spec.StackDelay.Nanoseconds));");
-        sources.AddLine(Format, below: "Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(60));",
-            "private static readonly Field<SimDuration> StackDelay = "
-            + "new(\"stack-delay\", Applies.Always, ExtraTime, \"Extra delay of every message.\", \"0s\");");
-        const string Keys = "\"network\", [Rtt, ExtraRtt, Placement, RolePlacement, Jitter, Spike, Uplink, Sizes, "
-            + "Broadcast, GossipHop";
-        sources.ChangeLine(Format, $"{Keys}],", $"{Keys}, StackDelay],");
-        sources.AddLine(Format, below: "internal SimDuration? GossipHop { get; init; }", Property);
-        sources.AddLine(Format, below: "RolePlacement = ByRole(at),",
-            "StackDelay = at.Or(StackDelay, SimDuration.Zero),");
-        sources.AddLine(Format, below: "Sizes = Sizes,", "StackDelay = StackDelay,");
+        const string Property = " internal SimDuration StackDelay { get; init; }";
+        sources.Extend("Simulator/Network/NetworkSpec.cs", "GossipSpec? Gossip { get; init; }", Property);
+        sources.Extend("Simulator/Network/Links.cs", "spec.OneWay[i]",
+            ".Select(time => time < 0 ? time : time + spec.StackDelay.Nanoseconds)");
+        sources.Extend(Format, "public static class NetworkFormat\n{", """
+            private static readonly Field<SimDuration> StackDelay = new("stack-delay", Applies.Always,
+                Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(60)), "Delay of every message.", "0s");
+            """);
+        sources.Extend(Format, "[Rtt,", " StackDelay,");
+        sources.Extend(Format, "GossipHop { get; init; }", Property);
+        sources.Extend(Format, "RolePlacement = ByRole(at),", " StackDelay = at.Or(StackDelay, SimDuration.Zero),");
+        sources.Extend(Format, "Sizes = Sizes,", " StackDelay = StackDelay,");
     }
 
     [Test]

@@ -29,9 +29,8 @@ public sealed class AddedInputTests
     {
         const string Format = "Scenarios/Product/Format/Keys/StudyFormat.cs";
         sources.Add("Scenarios/Product/Format/Keys/SignOff.cs", Repository.Text("tests/additions/Product/SignOff.cs"));
-        sources.ChangeLine(Format, ".. ProcedureFormat.Keys], Build)", ".. ProcedureFormat.Keys, SignOff.Key], Build)");
-        sources.AddLine(Format, below: "OperatorFormat.Section.Read(operators);",
-            "operators = SignOff.Added(at, operators);");
+        sources.Extend(Format, ".. ProcedureFormat.Keys", ", SignOff.Key");
+        sources.Extend(Format, "OperatorFormat.Section.Read(operators);", " operators = SignOff.Added(at, operators);");
         sources.Add("input.yaml", Study);
     }
 

@@ -54,7 +54,7 @@ public sealed class AddedMetricTests
         const string Table = "Analysis/Metrics/MetricTable.cs";
         string last = File.ReadLines(sources.PathOf(Table)).Select(line => line.Trim())
             .Last(line => line.StartsWith("new(\"", StringComparison.Ordinal));
-        sources.AddLine(Table, below: last, $"new(\"99.0.0\", {entry}),");
+        sources.Extend(Table, last, $"\nnew(\"99.0.0\", {entry}),");
     }
 
     [Test]

@@ -43,9 +43,7 @@ public sealed class AddedOutcomeTests
     public static void AddTo(ChangedSources sources)
     {
         sources.AddSample("Analysis/Divergence/Installation.cs");
-        sources.AddLine("Analysis/Divergence/OutcomeCatalogue.cs",
-            below: "ChunkCrash.Kind, UnreadableMessage.Kind, NoticedIncident.Kind,",
-            "Installation.Kind,");
+        sources.Extend("Analysis/Divergence/OutcomeCatalogue.cs", "NoticedIncident.Kind,", " Installation.Kind,");
         AddedMetricTests.AddEntry(sources, "[Installation.Kind.Metric]");
     }
 

@@ -37,14 +37,12 @@ public sealed class ChangedSources : IDisposable
     /// <summary>Adds the file that has this path under tests/additions. <c>.ci/lint</c> analyzes those files.</summary>
     public void AddSample(string path) => Add(path, Repository.Text($"tests/additions/{path}"));
 
-    /// <summary>Adds a line below another one, with its indentation.</summary>
-    public void AddLine(string path, string below, string line)
+    /// <summary>Extends a list or an expression. Unlike a whole line, a fragment survives others' additions.</summary>
+    public void Extend(string path, string fragment, string addition)
     {
-        string text = File.ReadAllText(PathOf(path));
-        string above = text.Split('\n').Single(other => string.Equals(other.Trim(), below, StringComparison.Ordinal));
-        string indentation = above[..^above.TrimStart().Length];
-        File.WriteAllText(PathOf(path), text.Replace($"{above}\n", $"{above}\n{indentation}{line}\n",
-            StringComparison.Ordinal));
+        string[] parts = File.ReadAllText(PathOf(path)).Split(fragment);
+        Assert.That(parts, Has.Length.EqualTo(2), $"a sample addition needs this once in {path}: {fragment}");
+        File.WriteAllText(PathOf(path), parts[0] + fragment + addition + parts[1]);
     }
 
     /// <summary>Puts another line in the place of one that stands there once.</summary>
