@@ -1,11 +1,52 @@
 // The README's figures. .ci/readme checks the output that it quotes.
-import { percent, whole } from '../figures.js';
+import { BASE_CASE } from '../extract.js';
+import { common, minutes, outOf, percent, whole } from '../figures.js';
 import { study } from '../studies.js';
 import { gainOf } from './flags.js';
 import { haltsOf, validation } from './model.js';
 
 /** @import { Fillers } from '../page.js' */
 /** @import { Section } from '../section.js' */
+/** @import { Study } from '../study.js' */
+
+const small = study('scenarios/upgrade-strategies'), large = study('hundreds/at-520');
+const PLANS = ['hcu', 'hcu-mistake', 'protocol-version', 'rolling'];
+
+/** The rows of the table of both sizes. */
+const RATES = [
+  ...PLANS.slice(0, 3).map(set => ({ set, metric: 'diverged-per-rejoin', label: 'rejoins that diverged' })),
+  { set: 'rolling', metric: 'diverged-per-node-upgrade', label: 'node upgrades that diverged' },
+  { set: 'rolling', metric: 'halted', label: 'runs that halted' },
+];
+
+/** A rate as its events and their total.
+ * @param {Study} size
+ * @param {{ metric: string, set: string }} rate */
+function countOf(size, { metric, set }) {
+  const { events, total } = size.row('estimates.csv', { metric, set, condition: BASE_CASE });
+  return outOf({ ...size.estimate(metric, set), value: Number(events), total: Number(total) });
+}
+
+/** @param {{ metric: string, set: string }} rate */
+function intervalsOverlap({ metric, set }) {
+  const [one, other] = [small, large].map(size => size.estimate(metric, set));
+  return one.low <= other.high && other.low <= one.high;
+}
+
+/** @param {Section} s */
+function divergence(s) {
+  s.table(['Plan', '19 nodes', '520 nodes'], () =>
+    RATES.map(rate => [`\`${rate.set}\`: ${rate.label}`, countOf(small, rate), countOf(large, rate)]));
+  s.claim('seeds 1 to 16', common([small.seedRange, large.seedRange]) === '1 to 16');
+  s.claim('The confidence intervals of the two sizes overlap', RATES.every(intervalsOverlap));
+  const [shorter, longer] = [small, large].map(size => size.fact('window'))
+    .map(window => minutes(window.untilSeconds - window.fromSeconds));
+  s.fill`observed for ${longer} min instead of ${shorter}`;
+  const stalls = PLANS.map(set => large.symptom('collection-stall', set));
+  s.fill`collection also stalled for over a minute in ${common(stalls.map(outOf))} runs`;
+  s.claim('Only in the large network', PLANS.every(set => small.symptom('collection-stall', set).value === 0));
+  s.given('19 nodes, of which 7', '0.5% of', '520 nodes', 'at least 100 nodes', 'offline for the 2 min');
+}
 
 /** @param {Section} s */
 function findings(s) {
@@ -28,7 +69,7 @@ function limits(s) {
 export const readme = {
   FlowSim: s => s.given('.NET 10'),
   'How do parameters change latency?': s => s.given('20 s behind', '20 nodes', '99th'),
-  'How often do nodes diverge?': s => s.given('19 nodes, of which 7', '0.5% of', '520 nodes'),
+  'How often do nodes diverge?': divergence,
   'What else it does': () => {},
   Findings: findings,
   Limits: limits,
