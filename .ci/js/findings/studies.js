@@ -21,8 +21,8 @@ const of = (file, scenarios, options = {}) => scenarios.map(scenario => new Stud
   ofScenario(options.verb ?? 'run', file, scenario, options.flags ?? []), options));
 
 export const studies = [
-  ...of(`${STUDIES}/hundreds.yaml`, ['at-520'], { facts: ['window'] }),
-  ...of('scenarios.yaml', ['upgrade-strategies'], { facts: ['window'] }),
+  ...of(`${STUDIES}/hundreds.yaml`, ['at-520'], { metrics: ['diverged-run'], facts: ['window'] }),
+  ...of('scenarios.yaml', ['upgrade-strategies'], { metrics: ['diverged-run'], facts: ['window'] }),
   ...of(`${STUDIES}/procedures.yaml`, ['no-emergency'],
     { metrics: ['execution-paused'], files: ['halt-risk.csv'], facts: ['breakEvens'] }),
   ...of(`${STUDIES}/procedures.yaml`, ['backlog'], { metrics: ['execution-paused'], files: ['halt-risk.csv'] }),

@@ -1,6 +1,6 @@
 // The README's figures. .ci/readme checks the output that it quotes.
 import { BASE_CASE } from '../extract.js';
-import { common, minutes, outOf, percent, whole } from '../figures.js';
+import { common, minutes, most, outOf, percent, tenths, whole } from '../figures.js';
 import { study } from '../studies.js';
 import { gainOf } from './flags.js';
 import { haltsOf, validation } from './model.js';
@@ -16,6 +16,7 @@ const PLANS = ['hcu', 'hcu-mistake', 'protocol-version', 'rolling'];
 const RATES = [
   ...PLANS.slice(0, 3).map(set => ({ set, metric: 'diverged-per-rejoin', label: 'rejoins that diverged' })),
   { set: 'rolling', metric: 'diverged-per-node-upgrade', label: 'node upgrades that diverged' },
+  { set: 'rolling', metric: 'diverged-run', label: 'runs with a divergence' },
   { set: 'rolling', metric: 'halted', label: 'runs that halted' },
 ];
 
@@ -27,25 +28,21 @@ function countOf(size, { metric, set }) {
   return outOf({ ...size.estimate(metric, set), value: Number(events), total: Number(total) });
 }
 
-/** @param {{ metric: string, set: string }} rate */
-function intervalsOverlap({ metric, set }) {
-  const [one, other] = [small, large].map(size => size.estimate(metric, set));
-  return one.low <= other.high && other.low <= one.high;
-}
-
 /** @param {Section} s */
 function divergence(s) {
   s.table(['Plan', '19 nodes', '520 nodes'], () =>
     RATES.map(rate => [`\`${rate.set}\`: ${rate.label}`, countOf(small, rate), countOf(large, rate)]));
   s.claim('seeds 1 to 16', common([small.seedRange, large.seedRange]) === '1 to 16');
-  s.claim('The confidence intervals of the two sizes overlap', RATES.every(intervalsOverlap));
+  const [few, many] = [small, large].map(size => size.estimate('halted', 'rolling'));
+  s.fill`are ${percent(few.low)} to ${percent(few.high)}% and ${percent(many.low)} to ${percent(many.high)}%`;
   const [shorter, longer] = [small, large].map(size => size.fact('window'))
     .map(window => minutes(window.untilSeconds - window.fromSeconds));
   s.fill`observed for ${longer} min instead of ${shorter}`;
   const stalls = PLANS.map(set => large.symptom('collection-stall', set));
-  s.fill`collection also stalled for over a minute in ${common(stalls.map(outOf))} runs`;
+  s.fill`for up to ${tenths(most(stalls.map(stall => stall.size)) / 60)} min, in ${common(stalls.map(outOf))} runs`;
   s.claim('Only in the large network', PLANS.every(set => small.symptom('collection-stall', set).value === 0));
   s.given('19 nodes, of which 7', '0.5% of', '520 nodes', 'at least 100 nodes', 'offline for the 2 min');
+  s.given('3 min instead of 2', '95% confidence', 'about 6 CPU-minutes');
 }
 
 /** @param {Section} s */
