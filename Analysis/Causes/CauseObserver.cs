@@ -139,8 +139,9 @@ internal sealed class CauseObserver : IMeter, IStageProbe
     private Disruption WithExecution(Disruption stall)
     {
         if (!stall.IsStall) return stall;
-        Disruption[] others = [.. Longest(unexecuted.Where(one =>
-            one.During.Overlaps(stall.During) && one.Obstacle.Cause != stall.Obstacle.Cause))];
+        // What an executed block still lacks, such as its chunk data, cannot be why execution stopped.
+        Disruption[] others = [.. Longest(unexecuted.Where(one => one.During.Overlaps(stall.During)
+            && (stall.Obstacle.IsExecuted || one.Obstacle.Cause != stall.Obstacle.Cause)))];
         return others is [] ? stall : stall with { OfExecution = others };
     }
 

@@ -54,6 +54,21 @@ public sealed class WaitingStageTests
     }
 
     [Test]
+    public void Execution_lacks_a_result_while_sealing_lacks_the_chunk_data_of_an_earlier_block()
+    {
+        Measurement run = StalledRun.Simulate("""
+            faults:
+              - { crash: { role: verification }, during: 20s..60s }
+              - { crash: { role: execution }, during: 55s..180s }
+            """, 240);
+        Blocker CauseOf(StalledStage stage) => RunStalls.Of(run).Single(stall => stall.Stage == stage).Cause!;
+
+        Assert.That(CauseOf(StalledStage.Sealing).Row().Reason, Does.Contain("could supply chunk data"));
+        Assert.That(CauseOf(StalledStage.Execution).Row().Reason, Does.Contain("could supply a result"));
+        Assert.That(CauseOf(StalledStage.Execution).Height, Is.GreaterThan(CauseOf(StalledStage.Sealing).Height));
+    }
+
+    [Test]
     public void Packet_loss_is_named_and_stored()
     {
         Measurement run = StalledRun.Simulate(
