@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>One quantile of the wait in one set and condition.</summary>
 /// <param name="Worst">That of the worst period, or of the whole run if nothing disturbs it.</param>
-/// <param name="Before">Null without a disturbance, or if the chain had stalled before the first.</param>
+/// <param name="Before">Null without a disturbance, or if stalls or losses precede the first.</param>
 /// <param name="After">That after the recovery, if it clearly differs from the one before.</param>
 internal sealed record Wait(TypicalTime Worst, TypicalTime? Before, TypicalTime? After);
 
@@ -91,7 +91,9 @@ internal sealed record WaitQuantile(MetricDefinition Latency, IReadOnlyList<Wait
             return TypicalTime.Read(sample, latency) is { } whole ? new Wait(whole, null, null) : null;
         TypicalTime?[] periods = [.. Enum.GetValues<Period>()
             .Select(period => TypicalTime.Read(sample, PeriodMetrics.In(latency, period).Name))];
-        TypicalTime? before = sample.Runs.Any(StallsBeforeDisturbance) ? null : periods[(int)Period.Before];
+        TypicalTime? before = periods[(int)Period.Before];
+        // A period with stalls or endless waits of its own is no reference, but may be the worst one.
+        if (before?.Median.Never is not null || sample.Runs.Any(StallsBeforeDisturbance)) before = null;
         TypicalTime? after = periods[(int)Period.After];
         bool hasChanged = before is not null && after is not null && (after.Exceeds(before) || before.Exceeds(after))
             && !IsTailOfFewWaits(before, after);
