@@ -131,10 +131,15 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
 
     private string Begun(string words) => IsFirst ? MetricFormatter.Capitalized(words) : words;
 
-    private string Avoided(ScopedSymptom symptom) =>
-        $"has a problem that {name(result.SetsThatAvoid(symptom).First())} avoids: "
-        + SymptomLabel.NounOf(symptom.Symptom)
-        + MetricFormatter.Under(symptom.Scope.Condition ?? result.Conditions[0], result);
+    private string Avoided(ScopedSymptom symptom)
+    {
+        string rival = result.SetsThatAvoid(symptom).First();
+        bool hasItToo = result.SymptomsOf(rival).Any(own =>
+            own.Symptom.Kind == symptom.Symptom.Kind && own.Scope.Condition == symptom.Scope.Condition);
+        string contrast = hasItToo ? $"is smaller with {name(rival)}" : $"{name(rival)} avoids";
+        return $"has a problem that {contrast}: {SymptomLabel.NounOf(symptom.Symptom)}"
+            + MetricFormatter.Under(symptom.Scope.Condition ?? result.Conditions[0], result);
+    }
 
     private static string MarginOf(Contrast change) =>
         new MetricFormatter(change.Metric, [], change.Margin).Step(change.Margin ?? 0).Text;

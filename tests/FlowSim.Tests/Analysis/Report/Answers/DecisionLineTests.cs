@@ -84,6 +84,16 @@ public sealed class DecisionLineTests
             Is.EqualTo("a leads, but has a problem that today avoids: collection stalls."));
     }
 
+    [Test]
+    public void A_rival_with_a_smaller_problem_does_not_avoid_it()
+    {
+        static Measurement[] Stalling(string set, double latency, double seconds) =>
+            [.. Runs(set, 10, _ => [(P50, latency), ("collection-outage", seconds)])
+                .Select(run => run with { Health = RecordedHealth.Of(run) })];
+        Assert.That(FirstLine(Judged([P50], Stalling("today", 3, 70), Stalling("a", 2, 300))),
+            Is.EqualTo("a leads, but has a problem that is smaller with today: collection stalls."));
+    }
+
     [TestCase(2, "a leads, but its runs ended too early for a full comparison.")]
     [TestCase(3,
         NoGain + "The runs cannot separate the sets, because some runs ended too early; lengthen 'duration'.")]
