@@ -26,7 +26,9 @@ internal static class Converter
         {
             Symbols symbols = Symbols.Load(program);
             ResolvedMethod[] methods = ResolveHotMethods(TextProfile.Parse(File.ReadLines(text)), symbols);
-            File.WriteAllBytes(output, MibcFile.Encode(Path.GetFileName(output), methods, symbols));
+            // An interruption must not leave half a profile, which the compiler could not read.
+            File.WriteAllBytes($"{output}.tmp", MibcFile.Encode(Path.GetFileName(output), methods, symbols));
+            File.Move($"{output}.tmp", output, overwrite: true);
             Console.WriteLine(FormattableString.Invariant($"{output} has the profiles of {methods.Length} methods"));
             return 0;
         }
