@@ -144,8 +144,11 @@ public sealed class ExampleTests
                 .Select(line => Regex.Replace(line, " +(#|-o|--global) .*", "")),
         ];
         string[] scripts = $"{Repository.Text(".ci/run")}\n{Repository.Text(".ci/native")}".Split('\n');
+        // .ci/findings runs the published studies.
+        IEnumerable<string> studies =
+            Repository.Files("inputs.txt").Select(path => Repository.Text(path).Split('\n')[0]);
         Assert.That(commands, Is.Not.Empty);
-        Assert.That(commands.Where(command =>
+        Assert.That(commands.Except(studies).Where(command =>
             !scripts.Any(line => line.TrimStart().StartsWith(command + " ", StringComparison.Ordinal))), Is.Empty);
     }
 
