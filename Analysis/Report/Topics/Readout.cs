@@ -95,9 +95,9 @@ internal sealed class Readout(ScenarioResult result, Decision decision)
             [.. ReadoutLeads.Leaders(result, decision).Where(set => LimitText.RarelyBroken(result, set).Any())];
         if (breaking is not []) yield return $"Some runs break a limit with {names.Sets(breaking)}.";
 
+        // The range of a sweep has already said which of its levels break a limit.
         string ListReasons(Func<SetPlace, bool> isListed) => string.Join("; ",
             from placed in decision.Ranking
-            // The range of a sweep has already said which of its levels break a limit.
             where isListed(placed.Place) && (placed.Place > SetPlace.BreaksLimit || !range.Tells(placed.Set))
             group placed.Set by ExplainExclusion(result, placed) into sets
             select $"{(sets.Count() == result.Sets.Count ? "every set" : names.Sets(sets))} ({sets.Key})");

@@ -172,34 +172,34 @@ public static class Plan
     private static ResolvedScenario ResolveForSeed(ResolvedScenario unseeded, ulong seed) =>
         unseeded.IsDrawn ? ResolvedScenario.Under(unseeded.Scenario, seed) : unseeded;
 
-    internal static RunSpec CreateSpec(
-        Scenario scenario, ParameterSet set, ulong seed, ResolvedScenario resolved) => new()
-    {
-        Seed = seed,
-        Nodes = resolved.Nodes,
-        Network = scenario.Network,
-        Processing = scenario.Processing,
-        Pipeline = resolved.Pipeline,
-        Protocol = scenario.Protocol is { Spec: var protocol }
-            ? set.Epoch.Begin(protocol) with { Governance = resolved.Governance }
-            : null,
-        Upgrade = resolved.Upgrade,
-        Epochs = set.Timeline.Epochs,
-        LeadersInTurn = Turns.Of(set.Epoch.Leaders, resolved.Nodes, seed),
-        Parameters = set.Parameters,
-        Sync = set.Parameters.Sync ?? Sync.SyncConfig.FlowGo,
-        ImageParameters = SettingParameters.OfImages(scenario.Upgrade, set.Parameters),
-        ImageProcessing = ImageCosts.OfImages(scenario.Upgrade, scenario.Processing),
-        AgreedParameters = SettingParameters.OfGovernance(scenario.Protocol, set.Parameters),
-        Stop = (scenario.DivergenceWindow?.Overtime ?? scenario.DivergenceWindow)?.LastHeight is { } last
-            ? set.Timeline.Stop with { Awaited = new AwaitedBlocks(new Height(last), DivergenceWindow.FollowUp) }
-            : set.Timeline.Stop,
-        LinkFaults = resolved.LinkFaults,
-        NodeFaults = resolved.NodeFaults,
-        Outages = resolved.Outages,
-        Liars = resolved.Liars,
-        LiveChanges = resolved.LiveChanges,
-    };
+    internal static RunSpec CreateSpec(Scenario scenario, ParameterSet set, ulong seed, ResolvedScenario resolved) =>
+        new()
+        {
+            Seed = seed,
+            Nodes = resolved.Nodes,
+            Network = scenario.Network,
+            Processing = scenario.Processing,
+            Pipeline = resolved.Pipeline,
+            Protocol = scenario.Protocol is { Spec: var protocol }
+                ? set.Epoch.Begin(protocol) with { Governance = resolved.Governance }
+                : null,
+            Upgrade = resolved.Upgrade,
+            Epochs = set.Timeline.Epochs,
+            LeadersInTurn = Turns.Of(set.Epoch.Leaders, resolved.Nodes, seed),
+            Parameters = set.Parameters,
+            Sync = set.Parameters.Sync ?? Sync.SyncConfig.FlowGo,
+            ImageParameters = SettingParameters.OfImages(scenario.Upgrade, set.Parameters),
+            ImageProcessing = ImageCosts.OfImages(scenario.Upgrade, scenario.Processing),
+            AgreedParameters = SettingParameters.OfGovernance(scenario.Protocol, set.Parameters),
+            Stop = (scenario.DivergenceWindow?.Overtime ?? scenario.DivergenceWindow)?.LastHeight is { } last
+                ? set.Timeline.Stop with { Awaited = new AwaitedBlocks(new Height(last), DivergenceWindow.FollowUp) }
+                : set.Timeline.Stop,
+            LinkFaults = resolved.LinkFaults,
+            NodeFaults = resolved.NodeFaults,
+            Outages = resolved.Outages,
+            Liars = resolved.Liars,
+            LiveChanges = resolved.LiveChanges,
+        };
 }
 
 /// <summary>Filters the runs of a plan; a null member matches all.</summary>
