@@ -42,7 +42,7 @@ function divergence(s) {
   s.fill`for up to ${tenths(most(stalls.map(stall => stall.size)) / 60)} min, in ${common(stalls.map(outOf))} runs`;
   s.claim('Only in the large network', PLANS.every(set => small.symptom('collection-stall', set).value === 0));
   s.given('19 nodes, of which 7', '0.5% of', '520 nodes', 'at least 100 nodes', 'offline for the 2 min');
-  s.given('3 min instead of 2', '95% confidence', 'about 6 CPU-minutes');
+  s.given('3 min instead of 2', '95% confidence', 'about 6 min');
 }
 
 /** @param {Section} s */
