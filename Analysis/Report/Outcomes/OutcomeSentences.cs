@@ -75,7 +75,10 @@ internal sealed class OutcomeSentences(ScenarioResult result, ReadoutNames names
             2 => string.Join(" and", alike),
             _ => Invariant($" under each of {alike.Length} conditions"),
         };
-        if (ProblemLabels.IsOfOneRun(result) || (!countsAll && count.Runs == count.OfRuns)) return ("", where);
+        if (ProblemLabels.IsOfOneRun(result)) return ("", where);
+        // A screened stratum is named by what its runs were predicted to lose.
+        if (!countsAll && count.Runs == count.OfRuns)
+            return (result.RareCause is { Screening.Strata.Count: > 1 } ? " in the runs" : "", where);
         string bound = count.IsLowerBound ? "at least " : "";
         return (Invariant($" in {bound}{count.Runs} of {Count(count.OfRuns, "run")}"), where);
     }

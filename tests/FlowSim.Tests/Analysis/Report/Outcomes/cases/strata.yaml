@@ -1,0 +1,18 @@
+# opens: Under hcu, the total halt risk
+# says: in the runs predicted to lose
+# never: (?<!runs?|upgrades) predicted to lose
+format: 2
+scenarios:
+  - name: strata
+    question: How likely is a halt?
+    profile: mainnet-2025
+    nodes: { consensus: 8, collection: 2, execution: 6, verification: 5, access: 2 }
+    seeds: 1..2
+    upgrade-study:
+      strategies: [hcu]
+      verifiers: like-execution
+      rollout: { over: 3m, across: epoch-switchover }
+      restarts: { every: 30m }
+      restores: { every: 15m, backup-age: 1m..4m }
+      joiners: { share: 10% }
+      rare-cause: unsafe-orderings
