@@ -28,7 +28,7 @@ internal static class MibcFile
         ModuleBuilder module = assembly.DefineDynamicModule("profile");
         ILGenerator index = DefineGlobal(module, "AssemblyDictionary").GetILGenerator();
 
-        // The ReadyToRun compiler reads only the group of the assembly that it compiles.
+        // The format groups the methods by their assembly.
         foreach (var group in methods.GroupBy(one => one.Method.Module.Assembly.GetName().Name))
         {
             MethodBuilder holder = DefineGlobal(module, $"Assemblies_{group.Key}");

@@ -30,11 +30,11 @@ internal static class Self
     /// <param name="program">The executable or DLL.</param>
     /// <param name="words">The arguments.</param>
     public static Process Start(string program, IReadOnlyList<string> words, bool isProfiled = false) =>
-        Path.GetExtension(program) is ".dll"
-            ? Begin(IsHosted ? Environment.ProcessPath! : Host, ["exec", program, .. words], isProfiled)
-            : Begin(program, words, isProfiled);
+        Process.Start(Path.GetExtension(program) is ".dll"
+            ? Prepare(IsHosted ? Environment.ProcessPath! : Host, ["exec", program, .. words], isProfiled)
+            : Prepare(program, words, isProfiled))!;
 
-    private static Process Begin(string path, IReadOnlyList<string> words, bool isProfiled)
+    internal static ProcessStartInfo Prepare(string path, IReadOnlyList<string> words, bool isProfiled)
     {
         ProcessStartInfo start = new(path, words)
         {
@@ -46,6 +46,8 @@ internal static class Self
             StandardErrorEncoding = Encoding.UTF8,
         };
         if (isProfiled) start.Environment.TryAdd("DOTNET_TieredPGO", "1");
-        return Process.Start(start)!;
+        // With a profile, this optimization has compiled loops incorrectly (docs/decisions.md).
+        start.Environment["DOTNET_JitObjectStackAllocationConditionalEscape"] = "0";
+        return start;
     }
 }

@@ -1,0 +1,11 @@
+namespace FlowSim.Tests.Scenarios;
+
+/// <summary>The runtime settings of child processes.</summary>
+public sealed class SelfTests
+{
+    /// <remarks>A user's own program, or their environment, can turn profiling on in any worker.</remarks>
+    [Test]
+    public void No_worker_uses_conditional_escape_analysis([Values] bool isProfiled) =>
+        Assert.That(Self.Prepare("flowsim", ["worker"], isProfiled).Environment,
+            Does.ContainKey("DOTNET_JitObjectStackAllocationConditionalEscape").WithValue("0"));
+}
