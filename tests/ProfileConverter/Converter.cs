@@ -2,7 +2,7 @@ using System.Reflection;
 
 namespace FlowSim.ProfileConverter;
 
-/// <summary>Converts the profile that the .NET runtime writes as text to the MIBC file that its compilers read.
+/// <summary>Converts the profile that the .NET runtime writes as text to the MIBC file that its compiler reads.
 /// </summary>
 /// <remarks>Neither format is documented. <see cref="TextProfile"/> and <see cref="MibcFile"/> name the files of
 /// dotnet/runtime that define them.</remarks>

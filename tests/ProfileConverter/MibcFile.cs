@@ -9,7 +9,7 @@ namespace FlowSim.ProfileConverter;
 
 /// <summary>Writes a MIBC file: a zipped assembly whose IL is data, and never runs. The same profiles give the same
 /// bytes.</summary>
-/// <remarks>The compilers read it in <c>MIbcProfileParser.cs</c> and <c>PgoFormat.cs</c>, below
+/// <remarks>The compiler reads it in <c>MIbcProfileParser.cs</c> and <c>PgoFormat.cs</c>, below
 /// <c>src/coreclr/tools</c>. They skip the methods and types that they do not find.</remarks>
 internal static class MibcFile
 {
@@ -20,7 +20,7 @@ internal static class MibcFile
 
     private static readonly DateTimeOffset EarliestZipTime = new(1980, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
-    /// <param name="fileName">The name that the file must keep, as the compilers look for an entry named after it.
+    /// <param name="fileName">The name that the file must keep, as the compiler looks for an entry named after it.
     /// </param>
     public static byte[] Encode(string fileName, IEnumerable<ResolvedMethod> methods, Symbols symbols)
     {

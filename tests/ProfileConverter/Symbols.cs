@@ -11,7 +11,7 @@ internal sealed class Symbols(IReadOnlyList<Assembly> assemblies)
         | BindingFlags.Static | BindingFlags.DeclaredOnly;
 
     /// <summary>The type argument of generic code that all reference types share. The runtime has it in its core
-    /// library, but the compilers look for it in an assembly of this name.</summary>
+    /// library, but the compiler looks for it in an assembly of this name.</summary>
     private static readonly Type SharedArgument = AssemblyBuilder
         .DefineDynamicAssembly(new AssemblyName("System.Private.Canon"), AssemblyBuilderAccess.Run)
         .DefineDynamicModule("canon").DefineType("System.__Canon", TypeAttributes.Public).CreateType();

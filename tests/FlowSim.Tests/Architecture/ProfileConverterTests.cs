@@ -6,7 +6,7 @@ using FlowSim.ProfileConverter;
 
 namespace FlowSim.Tests.Tidy;
 
-/// <summary>The compilers ignore a profile that fits nothing, so its converter must reject what it cannot use.
+/// <summary>The compiler ignores a profile that fits nothing, so its converter must reject what it cannot use.
 /// </summary>
 public sealed class ProfileConverterTests
 {
