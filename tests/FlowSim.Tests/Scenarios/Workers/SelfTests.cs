@@ -5,7 +5,10 @@ public sealed class SelfTests
 {
     /// <remarks>A user's own program, or their environment, can turn profiling on in any worker.</remarks>
     [Test]
-    public void No_worker_uses_conditional_escape_analysis([Values] bool isProfiled) =>
-        Assert.That(Self.Prepare("flowsim", ["worker"], isProfiled).Environment,
-            Does.ContainKey("DOTNET_JitObjectStackAllocationConditionalEscape").WithValue("0"));
+    public void No_worker_uses_conditional_escape_analysis([Values] bool isProfiled)
+    {
+        var environment = Self.Prepare("flowsim", ["worker"], isProfiled).Environment;
+
+        Assert.That(environment["DOTNET_JitObjectStackAllocationConditionalEscape"], Is.EqualTo("0"));
+    }
 }
