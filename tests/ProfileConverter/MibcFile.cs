@@ -10,7 +10,7 @@ namespace FlowSim.ProfileConverter;
 /// <summary>Writes a MIBC file: a zipped assembly whose IL is data, and never runs. The same profiles give the same
 /// bytes.</summary>
 /// <remarks>The compiler reads it in <c>MIbcProfileParser.cs</c> and <c>PgoFormat.cs</c>, below
-/// <c>src/coreclr/tools</c>. They skip the methods and types that they do not find.</remarks>
+/// <c>src/coreclr/tools</c>. It skips the methods and types that it does not find.</remarks>
 internal static class MibcFile
 {
     /// <summary>The flags that announce a probe's offset, kind, number of values and detail, in this order.</summary>
