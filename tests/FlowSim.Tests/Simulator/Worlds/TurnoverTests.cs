@@ -82,6 +82,18 @@ public sealed class TurnoverTests
     }
 
     [Test]
+    public void Verifiers_that_first_start_in_their_epoch_verify_the_results_in_their_snapshot()
+    {
+        const string Joiners = "{ nodes: [verification-004, verification-005, verification-006] }";
+        RestartedNetwork run = Run(
+            "{ of: { nodes: [verification-001, verification-002, verification-003] }, leaves-after: 0 }, "
+            + $"{{ of: {Joiners}, joins: 1 }}", $"faults: [{{ crash: {Joiners}, during: 0s..145s }}]", 190,
+            "consensus: 4, collection: 2, execution: 2, verification: 6, access: 1");
+
+        Assert.That(LastSeal(run).Result.State!.EpochCounter, Is.Positive);
+    }
+
+    [Test]
     public void A_recovery_without_any_collection_node_that_stays_is_rejected()
     {
         RestartedNetwork run = Run(
