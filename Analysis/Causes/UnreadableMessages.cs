@@ -6,15 +6,15 @@ namespace FlowSim.Analysis.Causes;
 /// <summary>Records which nodes have dropped messages of any kind, as they could not read their format.</summary>
 internal sealed class UnreadableMessages(RunSpec spec, NodeConditions nodes)
 {
-    /// <summary>When a process first dropped a message of another, for as long as both run.</summary>
-    private readonly SortedDictionary<(int Receiver, int Sender), SimTime> firstDrops = [];
+    /// <summary>When a process first dropped a kind of message from another, for as long as both run.</summary>
+    private readonly SortedDictionary<(int Receiver, int Sender, MessageKind Kind), SimTime> firstDrops = [];
 
     /// <summary>The joiners that have a snapshot. The others wait for an access node, whatever their stage.</summary>
     private readonly HashSet<int> bootstrapped = [];
 
     public void On(int node, Notice notice, SimTime at)
     {
-        if (notice is Notice.Unreadable dropped) firstDrops.TryAdd((node, dropped.From.Index), at);
+        if (notice is Notice.Unreadable dropped) firstDrops.TryAdd((node, dropped.From.Index, dropped.Kind), at);
         if (notice is Notice.Bootstrapped) bootstrapped.Add(node);
         if (notice is not (Notice.Started or Notice.Stopped)) return;
         foreach (var link in firstDrops.Keys.Where(link => link.Receiver == node || link.Sender == node).ToArray())
@@ -30,7 +30,7 @@ internal sealed class UnreadableMessages(RunSpec spec, NodeConditions nodes)
         if (firstDrops.Count == 0) return otherwise;
 
         HashSet<int> waiters = [.. waiting];
-        var drops = firstDrops.Where(drop =>
+        var drops = firstDrops.Where(drop => CanProlong(drop.Key.Kind, wait.Cause)).Where(drop =>
             Needs(drop.Key.Receiver, drop.Key.Sender) || Needs(drop.Key.Sender, drop.Key.Receiver)).ToArray();
         if (drops is []) return otherwise;
         // A fault that began after the first drop shows that the stage worked in spite of the format.
@@ -47,6 +47,17 @@ internal sealed class UnreadableMessages(RunSpec spec, NodeConditions nodes)
         bool Needs(int node, int peer) => waiters.Contains(node)
             && (peers.Contains(RoleOf(peer)) || (spec.Nodes[node].FirstEpoch > 0 && !bootstrapped.Contains(node)));
     }
+
+    /// <summary>Roles that need each other for one stage also exchange messages that only another stage needs.
+    /// </summary>
+    private static bool CanProlong(MessageKind kind, StallCause wait) => kind switch
+    {
+        >= MessageKind.Submission and <= MessageKind.Pledge => wait is StallCause.NotForwarded,
+        >= MessageKind.Receipt and <= MessageKind.ReceiptResponse => wait is StallCause.ReceiptsNotIncluded,
+        MessageKind.Approval or MessageKind.ApprovalRequest =>
+            wait is StallCause.LostApprovals or StallCause.SealNotIncluded,
+        _ => true,
+    };
 
     private Role RoleOf(int node) => spec.Nodes[node].Role;
 }

@@ -77,6 +77,22 @@ public sealed class FormatCauseTests
         Assert.That(causes, Has.None.EqualTo(StallCause.MessageFormat));
     }
 
+    /// <remarks>No fault begins after the first drop, so their order does not clear the format.</remarks>
+    [TestCase("approval-request", Consensus,
+        $"slow-link: {{ extra: 30m }}, from: {Execution}, to: {Verification}, during: 0s..")]
+    [TestCase("receipt-request", Consensus,
+        $"slow-link: {{ extra: 30m }}, from: {Collection}, to: {Execution}, during: 0s..")]
+    [TestCase("offer", TwoCollectors, "crash: { nodes: [collection-003, collection-004] }, during: 45s..55s")]
+    public void A_format_that_only_another_stage_needs_is_not_blamed(string kind, string senders, string fault)
+    {
+        Measurement run = StalledRun.Simulate(
+            $"{Images(kind, senders, isMutual: false)}faults: [ {{ {fault} }} ]", 130, collectors: 4);
+
+        Assert.That(run["unreadable-messages"], Is.Positive);
+        Assert.That(run.Disruptions!.Select(one => one.Obstacle.Cause),
+            Is.Not.Empty.And.None.EqualTo(StallCause.MessageFormat));
+    }
+
     /// <param name="isMutual">Whether the new image cannot read the old format either.</param>
     private static string Images(string kinds, string senders, bool isMutual)
     {
