@@ -121,6 +121,10 @@ internal static class OtherOutcomes
     {
         RunStall longest = some[0].Longest!;
         if (longest.IsOpen) return ", and had not resumed at the end";
+        // The stage's longest stall goes untold if it only follows from another stage's.
+        if (RunStalls.Outages(longest.Run).Any(one => one.Stage == longest.Stage && one.Follows is not null
+            && one.Length.Seconds.Value > longest.Length.Seconds.Value))
+            return ", and for longer while an earlier stage stalled";
         if (RunStalls.Told(longest.Run, isPlanned: false).Count(one => one.Stage == longest.Stage) > 1)
             return ", and it stalled more than once";
         return longest.IsOutage ? ", and then resumed" : "";
