@@ -77,7 +77,7 @@ internal sealed class RecoverSheet(RecoverOrder order, BlockRateForecast forecas
         Table =
         [
             ["", "Submit by", "before view", "First view", "Views", "Staking views", "Duration", "Target end"],
-            Row("Now", at, recovery), Row("If missed", at.Extended, later),
+            Row(order.IsMissed ? "After the extension" : "Now", at, recovery), Row("If missed", at.Extended, later),
         ],
         Points =
         [
@@ -145,8 +145,15 @@ internal sealed class RecoverSheet(RecoverOrder order, BlockRateForecast forecas
             "Tell the coordinator that this node has no limit.");
     }
 
+    private SheetStep WaitFor(FallbackState extended) => new("Wait for the extension", Who.Coordinator,
+        $"It comes at view {Number(extended.View)}, at the earliest {When(extended.View)}.",
+        NodeScripts.State, $"Epoch phase 'fallback' and final view {Plain(extended.FinalView)}.",
+        "If the final view is higher, write this runbook again from a new snapshot.");
+
     private IEnumerable<SheetStep> Submission()
     {
+        // The arguments follow the final view, which the extension has yet to move.
+        if (order.IsMissed) yield return WaitFor(at);
         yield return new("Find the members that have unstaked", Who.Governance,
             "Read FlowIDTableStaking.NodeInfo(nodeID: ID).initialWeight for every current member, of every role. The "
                 + "tool does not, and the transaction fails if one has weight 0. In a staking auction, it first gives "
@@ -213,10 +220,7 @@ internal sealed class RecoverSheet(RecoverOrder order, BlockRateForecast forecas
         {
             Steps =
             [
-                new("Wait for the extension", Who.Coordinator,
-                    $"It comes at view {Number(at.NextExtension)}, at the earliest {When(at.NextExtension)}.",
-                    NodeScripts.State, $"Epoch phase 'fallback' and final view {Plain(extended.FinalView)}.",
-                    "If the final view is higher, write this runbook again from a new snapshot."),
+                WaitFor(extended),
                 new("Generate new arguments", Who.Governance,
                     "First look for unstaked members once more. "
                         + $"Then check the counter, and submit before view {Number(extended.LastToSubmit)}, "

@@ -141,6 +141,15 @@ public sealed class RecoverRunbookTests
             Is.InRange(99_500 / 2 - 21_600 - 70, 99_500 / 2 - 21_600));
     }
 
+    [TestCase(1_500UL, true), TestCase(20_000UL, false), Long]
+    public void Only_after_a_missed_deadline_the_steps_wait_for_the_extension(ulong viewsLeft, bool waits)
+    {
+        using Written files = new();
+        string text = Runbook(files, OrderOf(files, SomeSnapshot.Testnet with { ViewsLeft = viewsLeft })).Text;
+        string before = text[..text.IndexOf("Generate the arguments", StringComparison.Ordinal)];
+        Assert.That(before.Contains("Wait for the extension", StringComparison.Ordinal), Is.EqualTo(waits));
+    }
+
     [Test]
     public void A_root_snapshot_in_fallback_gets_a_forecast_from_view_0()
     {
