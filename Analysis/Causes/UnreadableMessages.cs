@@ -52,6 +52,8 @@ internal sealed class UnreadableMessages(RunSpec spec, NodeConditions nodes)
     /// </summary>
     private static bool CanProlong(MessageKind kind, StallCause wait) => kind switch
     {
+        // A collection node proposes the transactions that it could not pass on.
+        MessageKind.Offer => false,
         >= MessageKind.Submission and <= MessageKind.Pledge => wait is StallCause.NotForwarded,
         >= MessageKind.Receipt and <= MessageKind.ReceiptResponse => wait is StallCause.ReceiptsNotIncluded,
         MessageKind.Approval or MessageKind.ApprovalRequest =>

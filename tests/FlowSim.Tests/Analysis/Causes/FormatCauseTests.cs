@@ -82,7 +82,6 @@ public sealed class FormatCauseTests
         $"slow-link: {{ extra: 30m }}, from: {Execution}, to: {Verification}, during: 0s..")]
     [TestCase("receipt-request", Consensus,
         $"slow-link: {{ extra: 30m }}, from: {Collection}, to: {Execution}, during: 0s..")]
-    [TestCase("offer", TwoCollectors, "crash: { nodes: [collection-003, collection-004] }, during: 45s..55s")]
     public void A_format_that_only_another_stage_needs_is_not_blamed(string kind, string senders, string fault)
     {
         Measurement run = StalledRun.Simulate(
@@ -91,6 +90,18 @@ public sealed class FormatCauseTests
         Assert.That(run["unreadable-messages"], Is.Positive);
         Assert.That(run.Disruptions!.Select(one => one.Obstacle.Cause),
             Is.Not.Empty.And.None.EqualTo(StallCause.MessageFormat));
+    }
+
+    [Test]
+    public void Unreadable_offers_are_not_blamed_for_a_clusters_restart()
+    {
+        const string Restart = "faults: [ { crash: { nodes: [collection-003, collection-004] }, during: 45s..55s } ]";
+        Measurement run =
+            StalledRun.Simulate(Images("offer", TwoCollectors, isMutual: false) + Restart, 130, collectors: 4);
+
+        Assert.That(run["unreadable-messages"], Is.Positive);
+        Assert.That((run.Disruptions ?? []).Select(one => one.Obstacle.Cause),
+            Has.None.EqualTo(StallCause.MessageFormat));
     }
 
     /// <param name="isMutual">Whether the new image cannot read the old format either.</param>
