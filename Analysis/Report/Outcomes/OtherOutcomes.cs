@@ -3,7 +3,6 @@ using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.Prose;
 using static FlowSim.Analysis.Report.Strings;
 
@@ -45,17 +44,15 @@ internal static class OtherOutcomes
         Rank = OutcomeRank.Losses,
         Mention = Mention.IfGravest,
         Size = new OutcomeSize("scripts in the worst run", ""),
-        Clause = some =>
-            Say($"{LargestOf(some)} scripts{(some.Sum(one => one.Evidence.Runs) > 1 ? " per run" : "")} failed"),
-        Reason = _ => ", as no node that clients reached could execute them",
+        Clause = some => LossText.SayScripts(Figure.Largest(some.Select(one => one.Size!)))
+            + (some.Sum(one => one.Evidence.Runs) > 1 ? " per run failed" : " failed"),
+        Reason = _ => LossText.WhyScriptsFailed,
         Absence = "no script failed",
-        CanShow = run => run[FailedScriptCount] is not null && run.Clock is null,
+        CanShow = run => run[DivergenceMetrics.ScriptsRefused.Name] is not null && run.Clock is null,
     };
 
     public static readonly IReadOnlyList<FindingRule> All =
         [HeldRollout, MissedEpoch, Stall, .. OtherStalls, Pause, FailedScripts];
-
-    private static string FailedScriptCount => DivergenceMetrics.ScriptsRefused.Name;
 
     /// <summary>An occurrence for each set and condition in which some run passes a test.</summary>
     public static IEnumerable<Occurrence> InRuns(ScenarioResult result, Func<Measurement, bool> isIn) =>
@@ -75,12 +72,8 @@ internal static class OtherOutcomes
         run[WindowMetrics.MissedEpoch.Name] > 0 && run.Health?.Fallback is null && !RunStalls.HasHalt(run);
 
     private static IEnumerable<Occurrence> DetectFailedScripts(ScenarioResult result) =>
-        InRuns(result, run => run[FailedScriptCount] > 0).Select(one => one with
-        {
-            // Compression shortens the outages in which clients send their scripts.
-            Size = Figure.Largest(one.Runs.Select(run => new Figure(
-                run[FailedScriptCount]!.Value, Notation.Count, run.Clock is null ? Bound.None : Bound.AtLeast))),
-        });
+        InRuns(result, LossText.HasFailedScripts)
+            .Select(one => one with { Size = Figure.Largest(one.Runs.Select(LossText.CountFailedScripts)) });
 
     private static FindingRule OfStalls(
         string label, string verb, Func<ScenarioResult, IEnumerable<Occurrence>> detect) =>

@@ -1,11 +1,15 @@
+using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Words for refused and lost transactions.</summary>
+/// <summary>Words for refused and lost transactions, and for failed scripts.</summary>
 internal static class LossText
 {
+    public const string WhyScriptsFailed = ", as no node that clients reached could execute them";
+
     private const string Reference = "(assumption reference-block, by default the latest sealed block)";
 
     public static bool HasLoss(Measurement run) => run is { Health.Fates.Failed: > 0, ForkedSince: null };
@@ -38,6 +42,16 @@ internal static class LossText
             Invariant($"{loss.Count:N0} {Were(loss.Count)} {Strings.NameOf(loss.Fate)} as {Why(loss.Reason)}"))];
         if (others is not []) yield return $"Of these, {Strings.Joined(others, "and")}.";
     }
+
+    public static bool HasFailedScripts(Measurement run) =>
+        run.ForkedSince is null && run[DivergenceMetrics.ScriptsRefused.Name] > 0;
+
+    /// <summary>A lower bound under compression, which shortens the outages in which clients send scripts.</summary>
+    public static Figure CountFailedScripts(Measurement run) => new(
+        run[DivergenceMetrics.ScriptsRefused.Name]!.Value, Notation.Count,
+        run.Clock is null ? Bound.None : Bound.AtLeast);
+
+    public static Prose SayScripts(Figure count) => count.Plainly + (count.Value == 1 ? " script" : " scripts");
 
     /// <summary>The commonest first.</summary>
     public static LossReason[] Reasons(IEnumerable<TransactionFates> runs) =>

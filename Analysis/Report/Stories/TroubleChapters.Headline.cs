@@ -13,7 +13,8 @@ internal sealed partial class TroubleChapters
         .DefaultIfEmpty(Harmless)
         .Concat(LoadChapters.Outcome(run))
         .Concat(PlannedPause())
-        .Concat(LossText.Sentences(run)));
+        .Concat(LossText.Sentences(run))
+        .Concat(TellFailedScripts()));
 
     /// <summary>The headline of a run in which nothing went wrong. A story has no divergence window, so it leaves out
     /// only the nodes that went offline in the last minute.</summary>
@@ -75,6 +76,13 @@ internal sealed partial class TroubleChapters
 
         bool IsOtherStall(Disruption one) => IsToldAsStall(one) && !IsGrave(one) && one != sequel
             && !pauses.Any(pause => pause.During.Overlaps(one.During));
+    }
+
+    private IEnumerable<string> TellFailedScripts()
+    {
+        if (!LossText.HasFailedScripts(run)) yield break;
+        yield return Sentence(
+            $"{LossText.SayScripts(LossText.CountFailedScripts(run))} failed{LossText.WhyScriptsFailed}");
     }
 
     /// <summary>The sentence on diverged nodes; null for none. After a halt, only their crash loop needs one.</summary>

@@ -296,6 +296,18 @@ public sealed class StoryCaseTests
             Assert.That(told.Real(text), Is.EqualTo(96 * told.Chapter(text).At.TotalSeconds).Within(1), text);
     }
 
+    [TestCase("0s..1ms", false)]
+    [TestCase("15s..25s", true)]
+    public void The_headline_counts_failed_scripts_if_there_are_any(string outage, bool hasFailures)
+    {
+        Told told = new("4 1 2 3 1", Epoch + "; duration: 60s; pipeline: { workload: { rate: 4, scripts: 0.8 } }; "
+            + $"faults: [ {{ partition: [{{ role: access }}, {{ role: execution }}], during: {outage} }} ]");
+        string count = FormattableString.Invariant($" {told.Run["scripts-refused"]:0} scripts failed, as no node");
+
+        Assert.That(told.Run["scripts-refused"] > 1, Is.EqualTo(hasFailures));
+        Assert.That(told.Story.Headline, hasFailures ? Does.Contain(count) : Does.Not.Contain("script"));
+    }
+
     private sealed class Told
     {
         /// <param name="nodes">The numbers of consensus, collection, execution, verification and access nodes.</param>
