@@ -123,6 +123,7 @@ internal sealed class NodeConditions(RunSpec spec)
     {
         Notice.ExecutionFork => NodeStallState.SawFork,
         Notice.SealPoolOverflow => NodeStallState.SealPoolFull,
+        Notice.TooFewVerifiers => NodeStallState.LacksVerifiers,
         Notice.BeaconKeyMissing => NodeStallState.NoBeaconKey,
         Notice.ChunkCrashed => NodeStallState.CrashedOnChunk,
         Notice.Diverged => NodeStallState.Diverged,

@@ -60,6 +60,7 @@ internal enum NodeStallState : byte
 
     /// <summary>An execution node lacks a collection, and is no longer served as it is not a member.</summary>
     Leaving,
+    LacksVerifiers,
 }
 
 /// <summary>A node's part in a disruption.</summary>

@@ -115,8 +115,12 @@ internal static class StallCauses
                 $"no two execution nodes have the same result for {block}", CauseTrait.BlocksSeal),
             StallCause.ExecutionFork =>
                 new("an execution fork", isGeneral ? "of an execution fork" : $"of an execution fork at {block}"),
-            StallCause.LostQuorum => new("a lost quorum", "consensus lost its quorum",
-                CauseTrait.LacksNodes),
+            // All consensus nodes exit on the same result, whichever were absent before.
+            StallCause.LostQuorum when found.Nodes.Any(node => node.How is NodeStallState.LacksVerifiers) =>
+                new("too few verification nodes",
+                    "too few verification nodes remained for a chunk, so consensus nodes exited",
+                    CauseTrait.LacksNodes),
+            StallCause.LostQuorum => new("a lost quorum", "consensus lost its quorum", CauseTrait.LacksNodes),
             StallCause.LostClusterQuorum => new("a lost cluster quorum", $"{cluster} lost its quorum"),
             StallCause.MissingBeaconKeys => new("missing beacon keys", "too few nodes had a random beacon key"),
             StallCause.UnavailableLeaders => new("unavailable leaders", "leaders were unavailable",

@@ -124,6 +124,7 @@ internal static class PipelineNotices
             $"halts on an execution fork: two conflicting seals for height {fork.Seal.Height.Value}"),
         Notice.SealPoolOverflow overflow => FormattableString.Invariant(
             $"crashes: it has more than {overflow.Limit} candidate seals (seal-limit)"),
+        Notice.TooFewVerifiers => "crashes: too few verification nodes remain to assign a chunk",
         Notice.ScriptAnswered answered => FormattableString.Invariant(
             $"{(answered.State is null ? "finds no node to execute" : "answers")} a client's script at height ")
             + FormattableString.Invariant($"{answered.Height.Value}"),

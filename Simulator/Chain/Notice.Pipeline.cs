@@ -110,6 +110,12 @@ public abstract partial record Notice
         public override void Into(TraceDigest digest) => digest.Add(39, (ulong)Limit, 0, 0);
     }
 
+    /// <summary>An epoch has fewer verification nodes than a chunk is assigned to, and the process exits.</summary>
+    internal sealed record TooFewVerifiers : Notice
+    {
+        public override void Into(TraceDigest digest) => digest.Add(193, 0, 0, 0);
+    }
+
     /// <summary>A client has called an access node that is down or paused.</summary>
     public sealed record Unanswered(ClientCall Call) : Notice
     {

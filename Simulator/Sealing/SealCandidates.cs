@@ -126,6 +126,7 @@ internal sealed class SealCandidates
             if (!assignments.ArePossible(incorporated.Of.Result))
             {
                 LacksVerifiers = true;
+                into.Report(new Notice.TooFewVerifiers());
                 into.Exit();
                 return;
             }

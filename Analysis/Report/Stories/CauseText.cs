@@ -46,6 +46,7 @@ internal static class CauseText
         NodeStallState.BehindCluster => "have not caught up with the cluster",
         NodeStallState.CrashedOnChunk => "crash on a chunk",
         NodeStallState.SealPoolFull => "have exited with too many candidate seals",
+        NodeStallState.LacksVerifiers => "have exited with chunks that cannot be assigned",
         NodeStallState.SawFork => "have exited on conflicting seals",
         NodeStallState.NoBeaconKey => "have no beacon key",
         NodeStallState.DropsApprovals => "have dropped approvals",

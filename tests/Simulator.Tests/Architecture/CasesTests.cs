@@ -69,7 +69,7 @@ public sealed class CasesTests
         new Notice.SealPoolOverflow(1), new Notice.Unanswered(new ClientCall(1, false, 1, 1)),
         new Notice.ScriptAnswered(Block.Id, Block.Height, null), new Notice.ScriptExecuted(Seal, 1, null),
         new Notice.StateChanged(Block, State, State), new Notice.StateMismatch(Block, 1),
-        new Notice.ParametersAgreed(0), new Notice.NotInSnapshot(1),
+        new Notice.ParametersAgreed(0), new Notice.NotInSnapshot(1), new Notice.TooFewVerifiers(),
         new Notice.ServiceEventJudged(Block, Event, 0, 0), new Notice.ServiceEventEmitted(Block, Event),
         new Notice.DkgEnded(1, 1, true), new Notice.BeaconKeyMissing(1), new Notice.Bootstrapped(Block),
         new Notice.Runs(1, Block.Height), new Notice.Installed(1), new Notice.Ending(StopCause.Crash),

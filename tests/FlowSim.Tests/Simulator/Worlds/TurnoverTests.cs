@@ -106,6 +106,21 @@ public sealed class TurnoverTests
         Assert.That(((KeyValueSnapshot)LastSeal(run).Result.State!).Epochs.Phase, Is.EqualTo(EpochPhase.Fallback));
     }
 
+    [TestCase("")]
+    [TestCase(", { crash: { role: consensus }, during: 400s..403s }")]
+    public void A_recovery_that_keeps_too_few_verifiers_is_the_cause_of_the_halt(string restart)
+    {
+        RestartedNetwork run = Run(
+            "{ of: { nodes: [verification-001] }, leaves-after: 0 }, { of: { nodes: [verification-004] }, joins: 1 }",
+            $"faults: [{{ crash: {{ role: consensus, count: 3 }}, during: 70s..73s }}{restart}]", 520,
+            "consensus: 5, collection: 1, execution: 2, verification: 4, access: 1",
+            "governance: [{ at: 160s, recover: {} }], ");
+
+        Blocker cause = RunStalls.HaltOf(run.Metrics)!.Cause!;
+        Assert.That(cause.Row().Name, Is.EqualTo("too few verification nodes"));
+        Assert.That(cause.Nodes.Select(node => node.How), Is.All.EqualTo(NodeStallState.LacksVerifiers));
+    }
+
     /// <remarks>An invariant violation throws.</remarks>
     [TestCaseSource(nameof(Seeds))]
     [Long]
