@@ -1,6 +1,7 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Faults;
 using FlowSim.HotStuff;
+using FlowSim.ProtocolState;
 using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Causes;
@@ -26,7 +27,12 @@ internal sealed class NodeConditions(RunSpec spec)
         switch (notice)
         {
             case Notice.Started:
-                (isUp[node], reasons[node], starts[node]) = (true, null, at);
+                (isUp[node], starts[node]) = (true, at);
+                // That block stays on disk, so each later process exits on it too, without a notice.
+                if (reasons[node] is not NodeStallState.SawEarlyRecovery) reasons[node] = null;
+                break;
+            case Notice.Sporked:
+                reasons.AsSpan().Replace(NodeStallState.SawEarlyRecovery, null, comparer: null);
                 break;
             case Notice.Stopped:
                 isUp[node] = false;
@@ -124,6 +130,9 @@ internal sealed class NodeConditions(RunSpec spec)
         Notice.ExecutionFork => NodeStallState.SawFork,
         Notice.SealPoolOverflow => NodeStallState.SealPoolFull,
         Notice.TooFewVerifiers => NodeStallState.LacksVerifiers,
+        Notice.StateChanged { Before: KeyValueSnapshot before, After: KeyValueSnapshot after }
+            when EpochChanges.Between(before.Epochs, after.Epochs).Contains(EpochChange.CommittedWithoutSetup) =>
+            NodeStallState.SawEarlyRecovery,
         Notice.BeaconKeyMissing => NodeStallState.NoBeaconKey,
         Notice.ChunkCrashed => NodeStallState.CrashedOnChunk,
         Notice.Diverged => NodeStallState.Diverged,

@@ -61,6 +61,9 @@ internal enum NodeStallState : byte
     /// <summary>An execution node lacks a collection, and is no longer served as it is not a member.</summary>
     Leaving,
     LacksVerifiers,
+
+    /// <summary>It exited on a block that commits an epoch without a setup phase.</summary>
+    SawEarlyRecovery,
 }
 
 /// <summary>A node's part in a disruption.</summary>

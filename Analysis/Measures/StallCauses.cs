@@ -115,11 +115,11 @@ internal static class StallCauses
                 $"no two execution nodes have the same result for {block}", CauseTrait.BlocksSeal),
             StallCause.ExecutionFork =>
                 new("an execution fork", isGeneral ? "of an execution fork" : $"of an execution fork at {block}"),
-            // All consensus nodes exit on the same result, whichever were absent before.
-            StallCause.LostQuorum when found.Nodes.Any(node => node.How is NodeStallState.LacksVerifiers) =>
-                new("too few verification nodes",
-                    "too few verification nodes remained for a chunk, so consensus nodes exited",
-                    CauseTrait.LacksNodes),
+            // These two end every consensus node that runs, so it does not matter why others are absent.
+            StallCause.LostQuorum when HasAny(NodeStallState.LacksVerifiers) => new("too few verification nodes",
+                "too few verification nodes remained for a chunk, so consensus nodes exited", CauseTrait.LacksNodes),
+            StallCause.LostQuorum when HasAny(NodeStallState.SawEarlyRecovery) => new("a recovery in the staking phase",
+                "an epoch recovery was sealed in the staking phase, so nodes exited", CauseTrait.LacksNodes),
             StallCause.LostQuorum => new("a lost quorum", "consensus lost its quorum", CauseTrait.LacksNodes),
             StallCause.LostClusterQuorum => new("a lost cluster quorum", $"{cluster} lost its quorum"),
             StallCause.MissingBeaconKeys => new("missing beacon keys", "too few nodes had a random beacon key"),
@@ -168,6 +168,8 @@ internal static class StallCauses
             StallCause.LostGuarantees => new("lost guarantees", "no consensus node held their guarantees"),
             _ => throw new ArgumentOutOfRangeException(nameof(found)),
         };
+
+        bool HasAny(NodeStallState how) => found.Nodes.Any(node => node.How == how);
 
         bool AreAll(NodeStallState how) => found.Nodes.Count > 0 && found.Nodes.All(node => node.How == how);
 

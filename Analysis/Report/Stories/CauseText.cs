@@ -47,6 +47,7 @@ internal static class CauseText
         NodeStallState.CrashedOnChunk => "crash on a chunk",
         NodeStallState.SealPoolFull => "have exited with too many candidate seals",
         NodeStallState.LacksVerifiers => "have exited with chunks that cannot be assigned",
+        NodeStallState.SawEarlyRecovery => "have exited on an epoch that was committed without a setup phase",
         NodeStallState.SawFork => "have exited on conflicting seals",
         NodeStallState.NoBeaconKey => "have no beacon key",
         NodeStallState.DropsApprovals => "have dropped approvals",

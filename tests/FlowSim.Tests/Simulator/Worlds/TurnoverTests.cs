@@ -121,6 +121,15 @@ public sealed class TurnoverTests
         Assert.That(cause.Nodes.Select(node => node.How), Is.All.EqualTo(NodeStallState.LacksVerifiers));
     }
 
+    [TestCase("")]
+    [TestCase("faults: [{ crash: { role: consensus }, during: 30s..33s }]")]
+    public void A_recovery_in_the_staking_phase_is_the_cause_of_the_halt(string restart)
+    {
+        RestartedNetwork run = Run("", restart, 150, protocol: "governance: [{ at: 1s, recover: {} }], ");
+
+        Assert.That(RunStalls.HaltOf(run.Metrics)!.Cause!.Row().Name, Is.EqualTo("a recovery in the staking phase"));
+    }
+
     /// <remarks>An invariant violation throws.</remarks>
     [TestCaseSource(nameof(Seeds))]
     [Long]
