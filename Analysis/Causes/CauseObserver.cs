@@ -45,6 +45,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         Course = new CourseRecorder(directory);
         epochs = new EpochObstacles(spec, nodes, found);
         finality = new FinalityObstacles(directory, nodes, epochs, Course);
+        nodes.Formats.IsBehind = node => !Course.HasFinalized(node, finality.Final.Height);
         work = new UnsealedWork(nodes);
         workers = new WorkerConditions(spec, nodes, work, Course);
         seals = new SealingObstacles(spec, nodes, work, workers, finality);

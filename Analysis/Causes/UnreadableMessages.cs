@@ -12,6 +12,9 @@ internal sealed class UnreadableMessages(RunSpec spec, NodeConditions nodes)
     /// <summary>The joiners that have a snapshot. The others wait for an access node, whatever their stage.</summary>
     private readonly HashSet<int> bootstrapped = [];
 
+    /// <summary>Whether a node has yet to finalize the newest finalized block.</summary>
+    public Func<int, bool> IsBehind { get; set; } = _ => true;
+
     public void On(int node, Notice notice, SimTime at)
     {
         if (notice is Notice.Unreadable dropped) firstDrops.TryAdd((node, dropped.From.Index, dropped.Kind), at);
@@ -30,7 +33,7 @@ internal sealed class UnreadableMessages(RunSpec spec, NodeConditions nodes)
         if (firstDrops.Count == 0) return otherwise;
 
         HashSet<int> waiters = [.. waiting];
-        var drops = firstDrops.Where(drop => CanProlong(drop.Key.Kind, wait.Cause)).Where(drop =>
+        var drops = firstDrops.Where(drop => CanProlong(drop.Key, wait.Cause)).Where(drop =>
             Needs(drop.Key.Receiver, drop.Key.Sender) || Needs(drop.Key.Sender, drop.Key.Receiver)).ToArray();
         if (drops is []) return otherwise;
         // A fault that began after the first drop shows that the stage worked in spite of the format.
@@ -50,8 +53,12 @@ internal sealed class UnreadableMessages(RunSpec spec, NodeConditions nodes)
 
     /// <summary>Roles that need each other for one stage also exchange messages that only another stage needs.
     /// </summary>
-    private static bool CanProlong(MessageKind kind, StallCause wait) => kind switch
+    private bool CanProlong((int Receiver, int Sender, MessageKind Kind) link, StallCause wait) => link.Kind switch
     {
+        // Consensus also needs pending blocks, but the later stages only finalized ones.
+        >= MessageKind.SyncRequest and <= MessageKind.BlockResponse when IsOfPipeline(wait) =>
+            IsBehind(link.Receiver) || IsBehind(link.Sender),
+        MessageKind.ClusterSync => !IsOfPipeline(wait),
         // A collection node proposes the transactions that it could not pass on.
         MessageKind.Offer => false,
         >= MessageKind.Submission and <= MessageKind.Pledge => wait is StallCause.NotForwarded,
@@ -60,6 +67,10 @@ internal sealed class UnreadableMessages(RunSpec spec, NodeConditions nodes)
             wait is StallCause.LostApprovals or StallCause.SealNotIncluded,
         _ => true,
     };
+
+    private static bool IsOfPipeline(StallCause wait) => wait is StallCause.NotForwarded or StallCause.NotExecuted
+        or StallCause.ReceiptsNotIncluded or StallCause.NotVerified or StallCause.LostApprovals
+        or StallCause.SealNotIncluded;
 
     private Role RoleOf(int node) => spec.Nodes[node].Role;
 }

@@ -82,6 +82,10 @@ public sealed class FormatCauseTests
         $"slow-link: {{ extra: 30m }}, from: {Execution}, to: {Verification}, during: 0s..")]
     [TestCase("receipt-request", Consensus,
         $"slow-link: {{ extra: 30m }}, from: {Collection}, to: {Execution}, during: 0s..")]
+    [TestCase("sync-request", Verification,
+        $"slow-link: {{ extra: 30m }}, from: {Execution}, to: {Verification}, during: 0s..")]
+    [TestCase("sync-request", Verification,
+        $"slow-link: {{ extra: 30m }}, from: {Verification}, to: {Consensus}, during: 0s..")]
     public void A_format_that_only_another_stage_needs_is_not_blamed(string kind, string senders, string fault)
     {
         Measurement run = StalledRun.Simulate(
