@@ -28,11 +28,13 @@ internal sealed class NodeConditions(RunSpec spec)
         {
             case Notice.Started:
                 (isUp[node], starts[node]) = (true, at);
-                // That block stays on disk, so each later process exits on it too, without a notice.
+                // The recovery's block stays on disk, so each later process exits on it too, without a notice.
                 if (reasons[node] is not NodeStallState.SawEarlyRecovery) reasons[node] = null;
                 break;
             case Notice.Sporked:
+                // The new chain has none of the blocks on which they exited.
                 reasons.AsSpan().Replace(NodeStallState.SawEarlyRecovery, null, comparer: null);
+                reasons.AsSpan().Replace(NodeStallState.LacksVerifiers, null, comparer: null);
                 break;
             case Notice.Stopped:
                 isUp[node] = false;

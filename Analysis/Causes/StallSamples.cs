@@ -52,7 +52,7 @@ internal static class StallSamples
     }
 
     /// <summary>Whether a sample shows only that repaired nodes have yet to return.</summary>
-    private static bool IsOfRepair(StallSample sample) => sample.Repairs > 0
+    public static bool IsOfRepair(StallSample sample) => sample.Repairs > 0
         && sample.Cause is not StallCause.Repair && sample.Obstacle.Nodes.Any(node => node.IsRestarting);
 
     /// <summary>The aftermath of an obstacle does not count against it, and a drain's planned window does not count at

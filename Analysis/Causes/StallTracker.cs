@@ -76,7 +76,8 @@ internal sealed class StallTracker(StalledStage of, Func<SimTime, Blocker?> exam
         // A run's first seal needs the whole pipeline to fill.
         if (of is StalledStage.Sealing && Since == SimTime.Zero && cause.Has(CauseTrait.Residual)
             && sampledAt - Since < StallSamples.Aftermath) return;
-        if (until is not null && cause.Has(CauseTrait.Residual) && FollowsFinalization()) return;
+        bool isAftermath = (until is not null && cause.Has(CauseTrait.Residual)) || own.All(StallSamples.IsOfRepair);
+        if (isAftermath && FollowsFinalization()) return;
         SimDuration held = own.Total();
         // Skip the beginning if the nodes that began the stall are not those that sustained it.
         var usual = own.GroupBy(one => string.Join(' ', NamesIn(one.Obstacle))).MaxBy(StallSamples.Total)!;

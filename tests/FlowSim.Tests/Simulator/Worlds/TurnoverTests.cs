@@ -1,5 +1,6 @@
 using FlowSim.Tests.Restarting;
 using static System.FormattableString;
+using static System.StringComparison;
 
 namespace FlowSim.Tests.Worlds;
 
@@ -10,6 +11,10 @@ public sealed class TurnoverTests
 
     private const string NewExecutors =
         $"{{ of: {Leavers}, leaves-after: 0 }}, {{ of: {{ nodes: [execution-004, execution-005] }}, joins: 1 }}";
+
+    private const string Spork = "upgrade: { images: [{ name: old, version: 0.42.0 }, { name: new, version: 0.43.0 }], "
+        + "operators: { downtime: 10s, swap-delay: 10s }, "
+        + "strategy: { name: spork, image: new, at: 50s, preparation: 10s } }";
 
     private static IEnumerable<int> Seeds => Enumerable.Range(1, Sizes.Of(4, full: 100));
 
@@ -106,28 +111,39 @@ public sealed class TurnoverTests
         Assert.That(((KeyValueSnapshot)LastSeal(run).Result.State!).Epochs.Phase, Is.EqualTo(EpochPhase.Fallback));
     }
 
-    [TestCase("")]
-    [TestCase(", { crash: { role: consensus }, during: 400s..403s }")]
-    public void A_recovery_that_keeps_too_few_verifiers_is_the_cause_of_the_halt(string restart)
+    [TestCase("too few verification nodes", "{ at: 5s, eject: { nodes: [verification-001] } }")]
+    [TestCase("a recovery in the staking phase", "{ at: 1s, recover: {} }")]
+    public void The_reason_for_the_consensus_nodes_exit_is_the_cause_of_the_halt(string cause, string act)
     {
-        RestartedNetwork run = Run(
-            "{ of: { nodes: [verification-001] }, leaves-after: 0 }, { of: { nodes: [verification-004] }, joins: 1 }",
-            $"faults: [{{ crash: {{ role: consensus, count: 3 }}, during: 70s..73s }}{restart}]", 520,
-            "consensus: 5, collection: 1, execution: 2, verification: 4, access: 1",
-            "governance: [{ at: 160s, recover: {} }], ");
+        string protocol = $"governance: [{act}], ";
+        RestartedNetwork run = Run("", "", 120, protocol: protocol);
+        // A restart before the stall's first sample must not hide the reason.
+        int exit = (int)run.Heard<Notice.Stopped>().Last(one => one.Node.StartsWith("consensus", Ordinal)).At;
+        string restart = Invariant($"faults: [{{ crash: {{ role: consensus }}, during: {exit + 1}s..{exit + 2}s }}]");
 
-        Blocker cause = RunStalls.HaltOf(run.Metrics)!.Cause!;
-        Assert.That(cause.Row().Name, Is.EqualTo("too few verification nodes"));
-        Assert.That(cause.Nodes.Select(node => node.How), Is.All.EqualTo(NodeStallState.LacksVerifiers));
+        Assert.That(RunStalls.HaltOf(run.Metrics)!.Cause!.Row().Name, Is.EqualTo(cause));
+        Assert.That(RunStalls.HaltOf(Run("", restart, 120, protocol: protocol).Metrics)!.Cause!.Row().Name,
+            Is.EqualTo(cause));
     }
 
-    [TestCase("")]
-    [TestCase("faults: [{ crash: { role: consensus }, during: 30s..33s }]")]
-    public void A_recovery_in_the_staking_phase_is_the_cause_of_the_halt(string restart)
+    [TestCase("{ at: 5s, eject: { nodes: [verification-001] } }")]
+    [TestCase("{ at: 1s, recover: {} }")]
+    public void After_a_spork_nodes_that_stay_offline_are_only_offline(string act)
     {
-        RestartedNetwork run = Run("", restart, 150, protocol: "governance: [{ at: 1s, recover: {} }], ");
+        const string Crash = "faults: [{ crash: { role: consensus, count: 3 }, during: 45s.. }]";
+        RestartedNetwork run = Run("", $"{Spork}, {Crash}", 160, protocol: $"governance: [{act}], ");
 
-        Assert.That(RunStalls.HaltOf(run.Metrics)!.Cause!.Row().Name, Is.EqualTo("a recovery in the staking phase"));
+        Assert.That(RunStalls.HaltOf(run.Metrics)!.Cause!.Row().Name, Is.EqualTo("a lost quorum"));
+    }
+
+    [Test]
+    public void Execution_nodes_that_restart_for_a_spork_are_not_blamed_for_a_lost_quorum()
+    {
+        RestartedNetwork run = Run("", $"{Spork}, faults: [{{ crash: {{ role: consensus }}, during: 20s..50s }}, "
+            + "{ crash: { role: consensus }, during: 81s.. }]", 200);
+
+        Assert.That(run.Metrics.Disruptions!.Select(one => one.Obstacle.Cause),
+            Has.Some.EqualTo(StallCause.LostQuorum).And.None.EqualTo(StallCause.TooFewExecutionNodes));
     }
 
     /// <remarks>An invariant violation throws.</remarks>
