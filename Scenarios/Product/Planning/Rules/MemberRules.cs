@@ -117,15 +117,18 @@ internal static class MemberRules
         foreach ((Role role, Func<int, int> least, string why) in needs)
         {
             HashSet<int> ejected = [];
-            foreach (GovernanceAct act in protocol.Governance.OrderBy(act => act.At))
+            foreach (var acts in protocol.Governance.OrderBy(act => act.At).GroupBy(act => act.At))
             {
-                if (act.Call is not ContractCall.Emit { Event: ServiceEvent.EjectNode { Id: var id } }
-                    || run.Spec.Nodes[id.Index].Role != role || !ejected.Add(id.Index)) continue;
-                int[] members = MembersAt(run, role, act.At);
+                int before = ejected.Count;
+                ejected.UnionWith(acts.Select(act => (act.Call as ContractCall.Emit)?.Event)
+                    .OfType<ServiceEvent.EjectNode>().Select(one => one.Id.Index)
+                    .Where(node => run.Spec.Nodes[node].Role == role));
+                if (ejected.Count == before) continue;
+                int[] members = MembersAt(run, role, acts.Key);
                 int left = members.Count(node => !ejected.Contains(node));
                 if (left >= least(members.Length)) continue;
                 yield return new Note($"too few of {role}",
-                    FormattableString.Invariant($"the ejection at {PlannedLength.Format(act.At)} leaves {left} ")
+                    FormattableString.Invariant($"the ejection at {PlannedLength.Format(acts.Key)} leaves {left} ")
                     + $"{NodesFormat.NameOf(role)} nodes, and "
                     + string.Format(CultureInfo.InvariantCulture, why, least(members.Length)));
                 break;

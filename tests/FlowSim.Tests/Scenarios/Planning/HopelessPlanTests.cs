@@ -153,6 +153,8 @@ public sealed class HopelessPlanTests
     [TestCase("pause: { role: verification, count: 2 }, during: 0s..", 1, null)]
     [TestCase("loss: 1%, during: 0s..", 3,
         "the ejection at 1m0s leaves 4 consensus nodes, and a QC needs 5 votes: finalization halts")]
+    [TestCase("loss: 1%, during: 0s..", 5,
+        "the ejection at 1m0s leaves 2 consensus nodes, and a QC needs 5 votes: finalization halts")]
     [TestCase("loss: 1%, during: 0s..", 2, null)]
     public void Too_few_nodes_to_seal(string fault, int ejected, string? note)
     {
