@@ -64,6 +64,10 @@ internal static class RecordedHealth
         yield return Indicator.ScheduleError;
     }
 
+    /// <summary>Whether a run began in fallback mode and never left it. Only entering that mode is a symptom.</summary>
+    internal static bool StaysInFallback(Measurement run) => run.Health is { Fallback: null }
+        && run.Find(EpochMetrics.FallbackTime.Name) is { Value: > 0, Bound: Bound.AtLeast };
+
     /// <summary>The time in fallback mode that a run entered. Only disruptions tell it from a run's initial mode.
     /// </summary>
     private static Bounded? FallbackOf(Measurement run)

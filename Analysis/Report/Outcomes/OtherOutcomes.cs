@@ -23,6 +23,10 @@ internal static class OtherOutcomes
         Rule("The next epoch did not start", result => InRuns(result, MissesEpoch)) with
         { Rank = OutcomeRank.FailedPlan };
 
+    private static readonly FindingRule LastingFallback = Rule("Epoch fallback mode did not end",
+        result => InRuns(result, run => RecordedHealth.StaysInFallback(run) && !RunStalls.HasHalt(run))) with
+    { Rank = OutcomeRank.FailedPlan };
+
     public static readonly FindingRule Stall =
         OfStalls("Longest stall", "stalled", result => DetectLongest(result, isPlanned: false)) with
         { Absence = "nothing stalled" };
@@ -52,7 +56,7 @@ internal static class OtherOutcomes
     };
 
     public static readonly IReadOnlyList<FindingRule> All =
-        [HeldRollout, MissedEpoch, Stall, .. OtherStalls, Pause, FailedScripts];
+        [HeldRollout, LastingFallback, MissedEpoch, Stall, .. OtherStalls, Pause, FailedScripts];
 
     /// <summary>An occurrence for each set and condition in which some run passes a test.</summary>
     public static IEnumerable<Occurrence> InRuns(ScenarioResult result, Func<Measurement, bool> isIn) =>

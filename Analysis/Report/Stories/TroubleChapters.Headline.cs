@@ -48,6 +48,7 @@ internal sealed partial class TroubleChapters
         if (consequences is not []) yield return $"As a result, {Joined(consequences, "and")}.";
         if (Divergence() is { } divergence) yield return divergence;
         if (IsHalted) yield break;
+        if (RecordedHealth.StaysInFallback(run)) yield return "Epoch fallback mode did not end.";
         if (Main is { } longest && IsToldAsStall(longest) && !IsGrave(longest) && !IsPlanned(longest))
             yield return Stalled(longest);
     }
@@ -81,8 +82,8 @@ internal sealed partial class TroubleChapters
     private IEnumerable<string> TellFailedScripts()
     {
         if (!LossText.HasFailedScripts(run)) yield break;
-        yield return Sentence(
-            $"{LossText.SayScripts(LossText.CountFailedScripts(run))} failed{LossText.WhyScriptsFailed}");
+        string scripts = LossText.SayScripts(LossText.CountFailedScripts(run)).Text;
+        yield return $"{MetricFormatter.Capitalized(scripts)} failed{LossText.WhyScriptsFailed}.";
     }
 
     /// <summary>The sentence on diverged nodes; null for none. After a halt, only their crash loop needs one.</summary>

@@ -308,6 +308,16 @@ public sealed class StoryCaseTests
         Assert.That(told.Story.Headline, hasFailures ? Does.Contain(count) : Does.Not.Contain("script"));
     }
 
+    [Test]
+    public void The_headline_says_that_a_run_never_left_fallback_mode()
+    {
+        Told told = new("4 1 2 3 1", "epoch: { views: 300, target-view-time: 800ms }; duration: 20s; "
+            + "protocol: { staking-views: 100, dkg-phase-views: 40, safety-threshold: 20, extension-views: 100 }; "
+            + "state: { view: 1000, final-view: 1100, phase: fallback }");
+
+        Assert.That(told.Story.Headline, Is.EqualTo("Epoch fallback mode did not end."));
+    }
+
     private sealed class Told
     {
         /// <param name="nodes">The numbers of consensus, collection, execution, verification and access nodes.</param>
