@@ -15,7 +15,8 @@ internal static class ModelText
         bool isOfConsensus = result.Samples.Count > 0
             && result.Samples.All(sample => sample.Runs.All(run => run.FinalizedBlocks is not null));
         bool isIdle = result.Samples.Count > 0 && result.Samples.All(sample => sample.Runs.All(run =>
-            run is { FinalizedBlocks: null, Health: { IsPartial: false, UnsealedShare: null } }));
+            run is { FinalizedBlocks: null, Health: { IsPartial: false, UnsealedShare: null } }
+            && !LossText.HasLoss(run)));
 
         // The other kinds of study name the period above their Results.
         FaultPeriod[] periods = result.Kind is not (StudyKind.Sensitivity or StudyKind.Robustness) ? []
