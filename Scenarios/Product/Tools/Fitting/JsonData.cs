@@ -13,6 +13,9 @@ internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
 {
     private const int Remembered = 400;
 
+    /// <summary>The most bytes in one value, which must be held in memory.</summary>
+    private const int LongestToken = 16 * 1024 * 1024;
+
     private static readonly Regex Markup = new("<[^>]*(?:>|$)");
 
     private static readonly JsonReaderOptions Options = new()
@@ -57,9 +60,10 @@ internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
         PlaceOf(start);
         buffer.AsSpan(start, end - start).CopyTo(buffer);
         (start, end, counted) = (0, end - start, 0);
-        if (end == buffer.Length)
-            Array.Resize(ref buffer, end < DataFile.LongestToken ? 2 * end : throw file.TooLong());
-        end += file.Bytes.ReadAtLeast(buffer.AsSpan(end), buffer.Length - end, throwOnEndOfStream: false);
+        if (end >= LongestToken)
+            throw new ScenarioException($"{file.Name}: a value is longer than 16 MiB; check the export");
+        if (end == buffer.Length) Array.Resize(ref buffer, 2 * end);
+        end += file.Utf8.ReadAtLeast(buffer.AsSpan(end), buffer.Length - end, throwOnEndOfStream: false);
         return end < buffer.Length;
     }
 

@@ -35,8 +35,7 @@ internal sealed class MeasuredData
             try
             {
                 using Stream bytes = open(name);
-                using DataFile file = new(name, bytes, cancel);
-                Read(file);
+                Read(new DataFile(name, bytes, cancel));
             }
             catch (Exception failed) when (failed is IOException or UnauthorizedAccessException or InvalidDataException)
             {
@@ -157,8 +156,7 @@ internal sealed class MeasuredData
         }
 
         json.Position = 0;
-        using DataFile converted = new(file.Name, json);
-        ReadJson(converted);
+        ReadJson(new DataFile(file.Name, json));
     }
 
     private static ScenarioException Unsupported(DataFile file) => new($"{file.Name}: no usable data; {Supported}");

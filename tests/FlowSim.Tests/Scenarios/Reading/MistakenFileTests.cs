@@ -14,7 +14,8 @@ public sealed class MistakenFileTests
         "s.yaml:3:1: a second YAML document starts here; put each document in its own file")]
     [TestCase("format: 2\nscenarios: []\n",
         "s.yaml:2:12: expected a list of at least one scenario, found an empty list")]
-    [TestCase("format: 2\n\u0000", "s.yaml:2:1: this is not UTF-8 text; save the file as UTF-8")]
+    [TestCase("format: 2\n\u0000",
+        "s.yaml:2:1: this is not UTF-8 text; save the file as UTF-8 (in a spreadsheet, as 'CSV UTF-8')")]
     public void Files_as_a_whole(string text, string message)
     {
         using Written files = new Written().With("s.yaml", text);
@@ -27,7 +28,7 @@ public sealed class MistakenFileTests
         using Written files = new();
         Assert.That(files.Mistake(), Is.EqualTo("there is no file 's.yaml'"));
         files.With("s.yaml", [(byte)'a', (byte)'\n', (byte)'b', 0xFF, 0xFE]);
-        Assert.That(files.Mistake(), Is.EqualTo("s.yaml:2:2: this is not UTF-8 text; save the file as UTF-8"));
+        Assert.That(files.Mistake(), Does.StartWith("s.yaml:2:2: this is not UTF-8 text; save the file as UTF-8"));
         System.IO.File.Delete(files.PathOf("s.yaml"));
         System.IO.Directory.CreateDirectory(files.PathOf("s.yaml"));
         Assert.That(files.Mistake(), Is.EqualTo("'s.yaml' is a directory; a file is needed"));

@@ -170,7 +170,7 @@ public sealed class HeaderTests
     [TestCase("height,seconds,view\n1,0.8,9\n2,1.6,3\n", "view 3 cannot follow view 9")]
     [TestCase("name,colour\na,b\n", "no usable data; expected block headers")]
     [TestCase("{\"name\": 1}", "no usable data; expected block headers")]
-    [TestCase("PK\u0003\u0004", "this is not a text file")]
+    [TestCase("PK\u0003\u0004\u0014\0\u0006", "this is not a text file")]
     public void What_cannot_be_right_is_refused(string text, string why) =>
         Assert.That(() => FitRun.Read(text), Throws.TypeOf<ScenarioException>().With.Message.Contains(why));
 

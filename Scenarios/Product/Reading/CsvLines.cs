@@ -1,0 +1,95 @@
+using System.Text.RegularExpressions;
+using CsvHelper;
+using CsvHelper.Configuration;
+
+namespace FlowSim.Scenarios.Reading;
+
+/// <summary>The cells that CsvHelper finds in a text, with their positions and without trailing comments.</summary>
+/// <param name="file">The text, whose lines end in line feeds.</param>
+/// <param name="separator">The cell separator.</param>
+/// <param name="commented">Receives the unquoted cells that end in a comment; null keeps such cells whole.</param>
+internal sealed class CsvLines(InputFile file, char separator, List<YamlScalar>? commented)
+{
+    private static readonly char[] Padding = [' ', '\u00A0'];
+    private static readonly Regex QuotedBeforeComment = new("""^"((?>[^"]|"")*)" +# """);
+
+    private readonly string text = file.Text;
+    private int at;
+    private Place place = new(file.Name, 1, 1);
+
+    public IEnumerable<(Place, List<YamlScalar>)> Read()
+    {
+        for (CsvParser parser = OpenRest(); parser.Read();)
+        {
+            (Place start, int end) = (place, at + parser.RawRecord.Length);
+            List<YamlScalar> row = [];
+            while (row.Count < parser.Count && (row.Count == 0 || place.Column > 1))
+                row.Add(ReadCell(parser[row.Count], row is [{ IsQuoted: false, Text: ['#', ..] }, ..]));
+            // A quote in a comment took the parser beyond the end of the line.
+            if (at < end) parser = OpenRest();
+            yield return (start, row);
+        }
+    }
+
+    private CsvParser OpenRest() => new(new StringReader(text[at..]), new CsvConfiguration(CultureInfo.InvariantCulture)
+    {
+        Delimiter = separator.ToString(),
+        IgnoreBlankLines = false,
+        TrimOptions = TrimOptions.Trim,
+        WhiteSpaceChars = Padding,
+        BadDataFound = null,
+    });
+
+    private YamlScalar ReadCell(string value, bool isInComment)
+    {
+        // The parser reports no positions. A cell ends at the first separator or line break that is not in its value.
+        int end = EndOf(at, separator);
+        for (int inner = value.AsSpan().CountAny(separator, '\n'); inner > 0; inner--) end = EndOf(end + 1, separator);
+        string written = text[at..end].TrimStart(Padding);
+        Place start = place with { Column = place.Column + end - at - written.Length };
+        if (written is not ['"', ..]) return Unquoted(start, written, end);
+        bool isBroken = written.Contains('\n');
+        if (isInComment && isBroken) return Unquoted(start, written[..written.IndexOf('\n')], EndOf(at, '\n'));
+        if (written.TrimEnd(Padding) == $"\"{value.Replace("\"", "\"\"")}\"") return Quoted(start, value, end);
+        if (QuotedBeforeComment.Match(written) is { Success: true } cell)
+            return Quoted(start, cell.Groups[1].Value.Replace("\"\"", "\""),
+                EndOf(end - written.Length + cell.Length, '\n'));
+        // Quotes are text in "Big" Corp, but "a "b" c" is a quoted cell whose inner quotes are not doubled.
+        int quotes = written.AsSpan().Count('"');
+        bool isText = end == EndOf(at, separator) && quotes % 2 == 0 && written.TrimEnd() is not [.., '"'];
+        return isInComment || isText ? Unquoted(start, written, end) : throw start.Error(isBroken || quotes == 1
+            ? "the quote that opens this cell is not closed on its line; close it or remove it"
+            : "this quoted cell contains a quote; write each inner quote twice");
+    }
+
+    private YamlScalar Quoted(Place start, string value, int end)
+    {
+        MovePast(end);
+        return new YamlScalar(start, Regex.Replace(value, @"\s+", " ").Trim(), IsQuoted: true);
+    }
+
+    private YamlScalar Unquoted(Place start, string written, int end)
+    {
+        MovePast(end);
+        int comment = written.IndexOf(" # ", StringComparison.Ordinal);
+        bool isLast = end == text.Length || text[end] == '\n';
+        bool isCommented = isLast && comment > 0
+            && written.AsSpan(comment + 2).TrimStart() is not [>= '0' and <= '9', ..];
+        if (commented is null || !isCommented) return TableText.Cell(start, written);
+        commented.Add(TableText.Cell(start, written));
+        return TableText.Cell(start, written[..comment]);
+    }
+
+    /// <summary>The index of the next such character or line break, or else the length of the text.</summary>
+    private int EndOf(int from, char sign) =>
+        from < text.Length && text.AsSpan(from).IndexOfAny(sign, '\n') is >= 0 and var end ? from + end : text.Length;
+
+    private void MovePast(int end)
+    {
+        ReadOnlySpan<char> passed = text.AsSpan(at..Math.Min(end + 1, text.Length));
+        int last = passed.LastIndexOf('\n');
+        place = new Place(file.Name, place.Line + passed.Count('\n'),
+            last < 0 ? place.Column + passed.Length : passed.Length - last);
+        at += passed.Length;
+    }
+}
