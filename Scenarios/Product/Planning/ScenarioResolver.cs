@@ -22,7 +22,7 @@ internal sealed class ScenarioResolver(Closure files, FileFormat format)
 
     private Scenario Merge(WrittenScenario written, Profile profile, string? variantName)
     {
-        WrittenScenario unexpanded = written = written with { State = written.State?.Read(files.Include) };
+        WrittenScenario unexpanded = written = written with { State = written.State?.Read(files) };
         SnapshotLayer? snapshot = written.State is { Snapshot: { } saved, At: var place }
             ? new SnapshotLayer(saved, profile, place, written.World)
             : null;

@@ -21,7 +21,7 @@ internal sealed class SetResolver
         bool mayExtend = RunbookFormat.MayBeIn(text.Source) || OwnProcedureFormat.MayBeIn(text.Source);
         extension = mayExtend ? Upgrades.Runbook.LongestExtension : SimDuration.Zero;
         Nodes = layers.Read(NodesFormat.Shape, WorldFormat.Nodes);
-        List = Nodes.List is { } path ? NodeList.Read(files.Include(path), text.Source) : null;
+        List = Nodes.List is { } path ? NodeList.Include(files, path, text) : null;
         Written = text.Map is { HasInputs: true } map
             ? [.. map.Cells(text.Sets).Select(cell => Overrides.Under(cell, layers.Variants))]
             : text.Sets;

@@ -10,6 +10,7 @@ public sealed record PackedFiles(string Name, byte[] Root, IReadOnlyDictionary<s
 public sealed class Closure
 {
     private readonly Dictionary<string, byte[]> included = [];
+    private readonly Dictionary<(string Mention, string? Scenario), Func<InputFile, byte[]>> excerpts = [];
     private readonly IReadOnlyDictionary<string, byte[]> packed = new Dictionary<string, byte[]>();
     private readonly string folder;
     private readonly string shownFolder;
@@ -35,13 +36,20 @@ public sealed class Closure
     public InputFile Root { get; }
 
     /// <summary>Loads a referenced file, relative to the scenario file.</summary>
-    public InputFile Include(YamlScalar mention)
+    public InputFile Include(YamlScalar mention) => Include(mention, file => file.Bytes);
+
+    /// <summary>Loads a referenced file of which only a part is read.</summary>
+    /// <param name="mention">The reference.</param>
+    /// <param name="excerpt">Makes a file of that part alone, which reads like the whole.</param>
+    /// <param name="scenario">The scenario that reads the file so; null if the excerpt serves every reader.</param>
+    internal InputFile Include(YamlScalar mention, Func<InputFile, byte[]> excerpt, string? scenario = null)
     {
         string shown = Path.Combine(shownFolder, mention.Text);
         InputFile file = packed.TryGetValue(mention.Text, out byte[]? bytes)
             ? InputFile.Of(shown, bytes)
             : InputFile.Read(Path.Combine(folder, mention.Text), shown, mention.At.Error);
         included[mention.Text] = file.Bytes;
+        excerpts[(mention.Text, scenario)] = excerpt;
         return file;
     }
 
@@ -60,6 +68,17 @@ public sealed class Closure
 
     /// <summary>Packs the user's files, so that another FlowSim process reads identical input.</summary>
     public PackedFiles Pack() => new(Root.Name, Root.Bytes, included);
+
+    /// <summary>What may be stored of a referenced file: the part that was read, without the user's other data.
+    /// </summary>
+    internal byte[] Excerpt(string mention, string scenario)
+    {
+        // A file that only other scenarios read gets the excerpt of the first of them.
+        Func<InputFile, byte[]>? excerpt = excerpts.GetValueOrDefault((mention, null))
+            ?? excerpts.GetValueOrDefault((mention, scenario))
+            ?? excerpts.FirstOrDefault(other => other.Key.Mention == mention).Value;
+        return excerpt?.Invoke(InputFile.Of(mention, included[mention])) ?? included[mention];
+    }
 
     /// <summary>Restores packed files without reading the disk.</summary>
     public static Closure Unpack(PackedFiles files) => new(files);

@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Records;
 /// <summary>The plan of one version of a scenario, stored so that later builds need not derive it.</summary>
 /// <param name="Key">A hash of the scenario's inputs and the planner. Plans with one key are parts of one plan.</param>
 /// <param name="Name">The scenario's name in its file.</param>
-/// <param name="Files">The scenario file, the files that it references, and its built-in profile.</param>
+/// <param name="Files">The scenario file, what was read of the files that it references, and its profile.</param>
 /// <param name="Designs">The base case and each variant, by name.</param>
 /// <param name="Runs">Each run's <see cref="RunId.Short"/>, seed, variant and set, separated by spaces.</param>
 /// <param name="IsSearch">Whether the sets are the proposals of a <c>tune</c> search.</param>
@@ -32,7 +32,8 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
     {
         Scenario[] variants = [.. file.Scenarios.Where(one => one.NameInFile == name)];
         SortedDictionary<string, byte[]> included = new(StringComparer.Ordinal);
-        foreach ((string mention, byte[] bytes) in file.Files.Pack().Included) included.Add(mention, bytes);
+        foreach (string mention in file.Files.Pack().Included.Keys)
+            included.Add(mention, file.Files.Excerpt(mention, name));
         if (variants[0].Profile is var profile && Profile.BuiltIn.Contains(profile))
             included.TryAdd(profile, InputFile.BuiltIn("Profiles", $"{profile}.yaml").Bytes);
         PackedFiles files = new(Path.GetFileName(file.Name), file.Files.Root.Bytes, included);
@@ -102,11 +103,11 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
         }
     }
 
-    /// <summary>Whether a file that has the scenario has it as it was planned, apart from comments.</summary>
+    /// <summary>Whether a file that has the scenario has it as it was planned, apart from what is not read.</summary>
     public bool IsOf(ScenarioFile file) => TextOf(file.Files.Root, Name)
             == TextOf(Closure.Unpack(Files).Root, Name)
-        && file.Files.Pack().Included.All(one =>
-            Files.Included.GetValueOrDefault(one.Key, one.Value).AsSpan().SequenceEqual(one.Value));
+        && file.Files.Pack().Included.All(one => !Files.Included.TryGetValue(one.Key, out byte[]? stored)
+            || stored.SequenceEqual(one.Value) || stored.SequenceEqual(file.Files.Excerpt(one.Key, Name)));
 
     /// <summary>The scenario with its conditions and challenges, as it was planned.</summary>
     public ScenarioFile Load()

@@ -107,8 +107,8 @@ internal sealed record SavedSearch(
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         hash.AppendData(Encoding.UTF8.GetBytes(Build.ProgramHash
             + BlockText.Of(SeedChoice.WrittenOut(file, LoneScenario.Of(file.Files.Root, scenario.Name)))));
-        foreach ((_, byte[] content) in file.Files.Pack().Included.OrderBy(one => one.Key, StringComparer.Ordinal))
-            hash.AppendData(content);
+        foreach (string mention in file.Files.Pack().Included.Keys.Order(StringComparer.Ordinal))
+            hash.AppendData(file.Files.Excerpt(mention, scenario.NameInFile));
         return $"{Format} {Convert.ToHexStringLower(hash.GetHashAndReset())}";
     }
 }

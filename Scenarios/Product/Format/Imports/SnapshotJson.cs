@@ -1,9 +1,19 @@
+using System.Text.Json.Nodes;
+
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>A value of a snapshot with its path, so that a message can name the field.</summary>
 /// <remarks>Every accessor throws <see cref="FormatException"/> if the value is not what it asks for.</remarks>
 internal readonly record struct SnapshotJson(JsonElement Value, string Path)
 {
+    /// <summary>A copy of the value with only the fields that have been looked up.</summary>
+    public JsonNode? Excerpt { get; private init; } = Value.ValueKind switch
+    {
+        JsonValueKind.Object => new JsonObject(),
+        JsonValueKind.Array => new JsonArray(),
+        _ => JsonValue.Create(Value),
+    };
+
     public SnapshotJson this[string name] => Find(name) ?? throw new FormatException($"{PathTo(name)} is missing");
 
     /// <summary>A field; null if it is absent or null. Case does not matter, as in Go's decoder.</summary>
@@ -12,8 +22,10 @@ internal readonly record struct SnapshotJson(JsonElement Value, string Path)
         if (Value.ValueKind != JsonValueKind.Object) throw Invalid("an object");
         foreach (JsonProperty field in Value.EnumerateObject())
         {
-            if (field.Name.Equals(name, StringComparison.OrdinalIgnoreCase))
-                return field.Value.ValueKind == JsonValueKind.Null ? null : new SnapshotJson(field.Value, PathTo(name));
+            if (!field.Name.Equals(name, StringComparison.OrdinalIgnoreCase)) continue;
+            if (field.Value.ValueKind == JsonValueKind.Null) return null;
+            SnapshotJson found = new(field.Value, PathTo(name));
+            return found with { Excerpt = Excerpt![field.Name] ??= found.Excerpt };
         }
 
         return null;
@@ -24,13 +36,20 @@ internal readonly record struct SnapshotJson(JsonElement Value, string Path)
     {
         if (Find(name) is not { } list) return [];
         if (list.Value.ValueKind != JsonValueKind.Array) throw list.Invalid("a list");
-        return [.. list.Value.EnumerateArray().Select(
+        JsonArray kept = list.Excerpt!.AsArray();
+        SnapshotJson[] items = [.. list.Value.EnumerateArray().Select(
             (item, i) => new SnapshotJson(item, FormattableString.Invariant($"{list.Path}[{i}]")))];
+        foreach (SnapshotJson item in items.Skip(kept.Count)) kept.Add(item.Excerpt);
+        return [.. items.Zip(kept, (item, excerpt) => item with { Excerpt = excerpt })];
     }
 
-    public string[] Keys() => Value.ValueKind == JsonValueKind.Object
-        ? [.. Value.EnumerateObject().Select(field => field.Name)]
-        : throw Invalid("an object");
+    public string[] Keys()
+    {
+        if (Value.ValueKind != JsonValueKind.Object) throw Invalid("an object");
+        string[] keys = [.. Value.EnumerateObject().Select(field => field.Name)];
+        foreach (string key in keys) Excerpt!.AsObject().TryAdd(key, null);
+        return keys;
+    }
 
     public string Text() => Value.ValueKind == JsonValueKind.String ? Value.GetString()! : throw Invalid("text");
 

@@ -1,3 +1,4 @@
+using System.Text;
 using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
@@ -41,7 +42,22 @@ internal static class SnapshotReader
     /// The participants of the current epoch, also from snapshots in the format from before mid-2024.
     /// </summary>
     /// <exception cref="ScenarioException">The file is damaged or not a snapshot.</exception>
-    public static (ulong Counter, IReadOnlyList<SnapshotMember> Members) Members(InputFile file) => Parse(file, root =>
+    public static (ulong Counter, IReadOnlyList<SnapshotMember> Members) Members(InputFile file) =>
+        Parse(file, CurrentMembers);
+
+    /// <summary>A snapshot with only the fields that <see cref="Read(InputFile)"/> reads, members included.</summary>
+    public static byte[] StateExcerpt(InputFile file) => Excerpt(file, root => Snapshot(file.Name, root));
+
+    /// <summary>A snapshot with only the fields that <see cref="Members"/> reads.</summary>
+    public static byte[] MembersExcerpt(InputFile file) => Excerpt(file, CurrentMembers);
+
+    /// <summary>Reads a snapshot's protocol version and version boundaries from disk.</summary>
+    /// <exception cref="ScenarioException">The file is missing, damaged or not a snapshot.</exception>
+    public static SnapshotVersions Versions(string path) => Parse(
+        InputFile.Read(path, path, problem => new ScenarioException(problem)),
+        root => SnapshotVersions.Of(root, Head(root)));
+
+    private static (ulong, IReadOnlyList<SnapshotMember>) CurrentMembers(SnapshotJson root)
     {
         SnapshotJson? epochs = IsLegacy(root) ? null : EpochsOf(Head(root).State);
         SnapshotJson setup = epochs?["CurrentEpochSetup"] ?? root["Epochs"]["Current"];
@@ -51,13 +67,13 @@ internal static class SnapshotReader
         return members.Count > 0
             ? (setup["Counter"].Whole(0, MostViews), members)
             : throw new FormatException($"{setup.Path} lists no participants");
-    });
+    }
 
-    /// <summary>Reads a snapshot's protocol version and version boundaries from disk.</summary>
-    /// <exception cref="ScenarioException">The file is missing, damaged or not a snapshot.</exception>
-    public static SnapshotVersions Versions(string path) => Parse(
-        InputFile.Read(path, path, problem => new ScenarioException(problem)),
-        root => SnapshotVersions.Of(root, Head(root)));
+    private static byte[] Excerpt<T>(InputFile file, Func<SnapshotJson, T> read) => Parse(file, root =>
+    {
+        read(root);
+        return Encoding.UTF8.GetBytes(root.Excerpt!.ToJsonString());
+    });
 
     private static T Parse<T>(InputFile file, Func<SnapshotJson, T> read)
     {

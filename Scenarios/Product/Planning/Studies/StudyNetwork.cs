@@ -115,7 +115,7 @@ internal sealed class StudyNetwork
     {
         WrittenNetwork network = Read(NetworkFormat.Section, WorldFormat.Network, text, profile);
         WrittenNodes who = Read(NodesFormat.Shape, WorldFormat.Nodes, text, profile);
-        return Population.Of(who, who.List is { } path ? NodeList.Read(files.Include(path), text.Source) : null,
+        return Population.Of(who, who.List is { } path ? NodeList.Include(files, path, text) : null,
             network, Population.MatrixOf(network, files), files);
     }
 
