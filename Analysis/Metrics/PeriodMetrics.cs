@@ -78,16 +78,12 @@ internal static class PeriodMetrics
     /// <summary>The name under which runs have a metric that a user named.</summary>
     public static string Stored(string metric) => IsOfWholeRun(metric) ? Plain(metric) : metric;
 
-    /// <summary>Whether releases before 0.9.0 had no value of a metric for a run.</summary>
-    public static bool IsNew(this Measurement run, string metric) =>
-        RunPeriods.Has(metric) || (run.Periods is { HasNewRecovery: true } && Recovery.Has(metric));
-
-    /// <summary>The censored ones of those values.</summary>
-    public static IEnumerable<MetricValue> NewBounds(this Measurement run) =>
-        from name in run.Values.Select(value => value.Name).Where(run.IsNew).Concat(All.Select(metric => metric.Name))
-        let value = run.Find(name)
-        where value is { Bound: not Bound.None }
-        select new MetricValue(name, value.Value.Value, value.Value.Bound);
+    /// <summary>A run's values of some metrics. An undisturbed run has its whole-run value in every period.</summary>
+    public static IEnumerable<MetricValue> ValuesOf(this Measurement run, IEnumerable<MetricDefinition> metrics) =>
+        from metric in metrics
+        let value = run.Find(metric.Name)
+        where value is not null
+        select new MetricValue(metric.Name, value.Value.Value, value.Value.Bound);
 
     public static string NameOf(Period period) => period.ToString().ToLowerInvariant();
 

@@ -74,7 +74,7 @@ internal sealed partial class DecisionRule
 
     /// <summary>The set that several winners must each beat, and with which the decision compares its leader.
     /// </summary>
-    public string Baseline { get; init; }
+    private string Baseline { get; }
 
     public Decision Decide()
     {

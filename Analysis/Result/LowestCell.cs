@@ -12,18 +12,10 @@ namespace FlowSim.Analysis.Result;
 internal sealed record LowestCell(MetricEstimate Cell, bool IsHighest, int Ties, MetricEstimate? Own, Contrast? Change)
 {
     /// <summary>With fewer cells, the verdict says the same.</summary>
-    private const int FewestCells = 3;
-
-    /// <summary>The result with the own cell as its baseline; null unless a mere corner of the grid is that.</summary>
-    public ScenarioResult? VersusOwn { get; init; }
-
-    /// <summary>A result with the baseline that its Answer has.</summary>
-    public static ScenarioResult AsAnswered(ScenarioResult result) =>
-        result.Subject is AnswerSubject.Metrics ? result.Lowest?.VersusOwn ?? result : result;
+    public const int FewestCells = 3;
 
     /// <summary>Null if the cells are few, all have one value, or none has an uncensored one.</summary>
-    /// <param name="first">The file's first set. The user has chosen any other baseline.</param>
-    public static LowestCell? Of(ScenarioResult result, JudgedStudy judged, Lazy<string?>? ownCell, string first)
+    public static LowestCell? Of(ScenarioResult result, JudgedStudy judged, Lazy<string?>? ownCell)
     {
         string[] swept = [.. result.Sets.Where(set => result.LevelsOf(set).Any())];
         if (swept.Length < FewestCells) return null;
@@ -39,10 +31,7 @@ internal sealed record LowestCell(MetricEstimate Cell, bool IsHighest, int Ties,
         Contrast? change = own is null ? null : Contrast
             .Between(judged.Worlds, cell.Set, own.Set, study => study.Metrics.Take(study.Decisive))
             .FirstOrDefault(one => (one.Metric, one.Condition) == (metric, cell.Condition));
-        LowestCell found = new(cell, isHighest, lowest.Length - 1, own, change);
-        bool isFromCorner = result.Decision is not null && (result.Sets[0], swept[0]) == (first, first);
-        if (!isFromCorner || own is null || own.Set == first) return found;
-        return found with { VersusOwn = SetEvaluation.Versus(result, judged, own.Set) };
+        return new LowestCell(cell, isHighest, lowest.Length - 1, own, change);
 
         MetricEstimate[] MeasuredUnder(string condition) => [.. swept.Where(set => !result.IsCancelled(set, condition))
             .Select(set => result.Find(metric, set, condition)).OfType<MetricEstimate>()

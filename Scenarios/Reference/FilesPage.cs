@@ -14,12 +14,12 @@ internal static class FilesPage
     {
         Page page = new("CSV and JSON files", """
             The columns of the files in `results/`. Points in time count from the start of the run. Each file also has
-            `file` and `program`, which name the scenario file and the build. New columns are appended, so existing ones
-            keep their positions. Tables of estimates end with their [`qualifiers`](../statistics.md#numbers),
+            `file` and `program`, which name the scenario file and the build. Select columns by name, as their order can
+            change between releases. Tables of estimates have [`qualifiers`](../statistics.md#numbers),
             separated by spaces, and those of a row's difference (`difference-qualifiers`). In a sweep, a scenario's
             tables of estimates also have a column for each factor. If a fault ends within the runs, `run-length` gives
             the seconds that each latency covers. If a percentile reads ["never"](load-rules.md#losses-in-answers),
-            `never-share` gives the share that was refused or lost. Reports on another build's runs may end with
+            `never-share` gives the share that was refused or lost. Reports on another build's runs may have
             [`not-stored`](../compatibility.md#open-an-earlier-releases-results). See also
             [Use the data](../read-results.md#use-the-data).
             """);
@@ -27,10 +27,9 @@ internal static class FilesPage
         shared.Section("column or field", "These mean the same in every table that links here.");
         Write(AllRunsCsv.File, """
             The table to use: one row per run, under every condition and model variant. All numbers are plain, in
-            seconds and in shares from 0 to 1. A column that is empty in every row is left out, so select columns by
-            name. Under time compression, factors and `finalization-stall` are real times, and the other metrics are
-            simulated ones.
-            """, [.. AllRunsCsv.First, .. AllRunsCsv.OfRun, .. AllRunsCsv.Last, .. AllRunsCsv.OfExposure,
+            seconds and in shares from 0 to 1. A column that is empty in every row is left out. Under time compression,
+            factors and `finalization-stall` are real times, and the other metrics are simulated ones.
+            """, [.. AllRunsCsv.First, .. AllRunsCsv.OfRun, .. AllRunsCsv.OfExposure, .. AllRunsCsv.Last([]),
                 .. PeriodColumns.Last]);
         page.Line("These columns depend on the scenario:");
         page.Table(["columns", "meaning"],

@@ -59,7 +59,7 @@ internal static class MetricsPage
     ];
 
     private static MetricDefinition[] About(MetricTopic topic) =>
-        [.. MetricTable.Entries.Where(entry => entry.Topic == topic).SelectMany(entry => entry.Metrics)];
+        [.. MetricTable.Entries.Where(entry => entry.Topic == topic).SelectMany(entry => entry.Meter.Metrics)];
 
     private static void Write(Page page, string heading, IEnumerable<MetricDefinition> metrics)
     {

@@ -17,12 +17,10 @@ internal static class TopicCatalogue
         if (result is { Estimates.Count: 0, NotStored: [NotStored.ScenarioFile, ..] })
             return [new(Topic.Study) { Conclusion = "These runs have no answer without their scenario file." }];
 
-        // A sweep's first cell may be a mere corner of its grid. The cell with the file's values is then the baseline.
-        ScenarioResult? versusOwn = result.Subject is AnswerSubject.Metrics ? result.Lowest?.VersusOwn : null;
-        Claims study = versusOwn is null ? DescribeStudy(result, marked) : DescribeVersusOwn(result, versusOwn);
+        Claims study = DescribeStudy(result, marked);
         if (AnswerForm.IsOfOutcomes(result)) study = new OutcomeAnswer(new Outcomes(result, findings)).AddedTo(study);
         if (RanksSets(result, study) || study.Has(ClaimRank.Drawback))
-            study = study with { Outline = new DrawbackSummary(versusOwn ?? result).Text() };
+            study = study with { Outline = new DrawbackSummary(result).Text() };
         return
         [
             SymptomClaims.Of(result),
@@ -34,7 +32,7 @@ internal static class TopicCatalogue
             ImpactText.Of(result),
             LoadClaims.Of(result),
             study,
-            SweepOpening.Of(versusOwn ?? result),
+            SweepOpening.Of(result),
             LowestCellText.Of(result),
             CurveText.OfStudy(result),
             SlownessText.Of(result),
@@ -58,13 +56,6 @@ internal static class TopicCatalogue
 
     private static bool RanksSets(ScenarioResult result, Claims study) => study is { Favoured.Count: > 0, Key: null }
         && LatencySubject.DescribesSets(result) && result.Subject is not AnswerSubject.Liveness;
-
-    /// <summary>The sentences take the file's own cell as the baseline, but the details keep the sweep's.</summary>
-    private static Claims DescribeVersusOwn(ScenarioResult sweep, ScenarioResult versusOwn)
-    {
-        Claims claims = DescribeStudy(versusOwn, new ArmLabels(versusOwn).Marked() ?? versusOwn);
-        return claims with { Tables = [ResultBlocks.Details(sweep)] };
-    }
 
     private static Claims DescribeStudy(ScenarioResult result, ScenarioResult marked)
     {

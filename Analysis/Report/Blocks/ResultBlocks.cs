@@ -18,11 +18,11 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     private readonly BlockChoice choice = new(result);
 
     public static KeyTable Results(ScenarioResult result, SetDescriptions descriptions) =>
-        new ResultBlocks(LowestCell.AsAnswered(result), isDetailed: false).Results(descriptions);
+        new ResultBlocks(result, isDetailed: false).Results(descriptions);
 
     /// <summary>The blocks of the details. The table's own rows repeat them for the public API.</summary>
     public static SummaryTable Details(ScenarioResult result) =>
-        new ResultBlocks(LowestCell.AsAnswered(result), isDetailed: true).Details();
+        new ResultBlocks(result, isDetailed: true).Details();
 
     private KeyTable Results(SetDescriptions descriptions)
     {

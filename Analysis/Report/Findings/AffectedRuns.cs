@@ -24,15 +24,11 @@ internal static class AffectedRuns
         IEnumerable<FindingCause> each = rule.OwnCauses is { } own ? one.Runs.SelectMany(own)
             : Obstacles(rule, one).Select(found => new FindingCause(NameOf(found.Obstacle.Cause), 1, found.Run,
                 found.Obstacle.Height > 0 ? found.Obstacle.Height : null,
-                [.. found.Obstacle.Nodes.Select(node => new CauseNode(node.Name, StateName(node.How), node.Image))]));
+                [.. found.Obstacle.Nodes.Select(node => new CauseNode(node.Name, NameOf(node.How), node.Image))]));
         return each.GroupBy(found => found.Cause)
             .Select(same => same.First() with { Runs = same.Count() }).OrderByDescending(found => found.Runs)
             .ToArray() is [_, ..] causes ? causes : null;
     }
-
-    /// <summary>Data files keep the released value for a loading node. Only the text tells the two apart.</summary>
-    private static string StateName(NodeStallState how) =>
-        NameOf(how is NodeStallState.LoadingState ? NodeStallState.CatchingUp : how);
 
     /// <summary>A sentence on the causes of stalls, after a space; empty for other findings. It counts runs only
     /// within one set and condition.</summary>

@@ -3,7 +3,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Gives findings the sets by which an answer counts them. result.json keeps its released scopes.</summary>
+/// <summary>Gives findings the sets by which an answer counts them.</summary>
 internal static class ProblemScopes
 {
     public static (ScenarioResult, Diagnostic[]) Of(ScenarioResult result, IEnumerable<Diagnostic> findings)

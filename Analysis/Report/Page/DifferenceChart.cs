@@ -11,9 +11,8 @@ internal static class DifferenceChart
     public static Intervals? Of(ScenarioResult result, string name, IEnumerable<string> metrics)
     {
         if (result.Sets.Count < 2 || result.Committees is not null || result.Curve is not null) return null;
-        ScenarioResult compared = LowestCell.AsAnswered(result);
-        Facet[] facets = [.. metrics.SelectMany(metric => FacetsOf(compared, metric))];
-        Series[] series = [.. compared.Sets.Select(set => Series.OfSet(result, set, Series.LabelOf(result, set)))];
+        Facet[] facets = [.. metrics.SelectMany(metric => FacetsOf(result, metric))];
+        Series[] series = [.. result.Sets.Select(set => Series.OfSet(result, set, Series.LabelOf(result, set)))];
         string title = $"{(series is [_, var only] ? only.Name : "Each set")} minus {series[0].Name}, paired by seed";
         return facets is [] ? null : new Intervals(name, title, series, facets);
     }

@@ -51,8 +51,7 @@ internal static class KeyMetricText
             return Invariant($"{side} in {runs.Count(Harm.OffSchedule.IsIn)} of {runs.Length}");
 
         if (error is not null) return error;
-        // After a change, the drift already tells whether the run was long enough.
-        int unrecovered = runs.Count(run => run[Recovery.Unrecovered.Name] > 0 && !run.IsNew(Recovery.Time.Name));
+        int unrecovered = runs.Count(run => run[Recovery.Unrecovered.Name] > 0);
         return unrecovered == 0 ? OnTime : Invariant($"unrecovered in {unrecovered} of {runs.Length}");
 
         static string Side(double? lateness) => lateness < 0 ? "early" : "late";

@@ -15,9 +15,7 @@ internal abstract record ChartPicture : Picture
     /// <summary>Draws from top to bottom, and returns the height.</summary>
     private protected abstract double Paint(PlotCanvas canvas);
 
-    protected override Plot Draw(bool isSvg) => Drawn();
-
-    internal Plot Drawn() => PlotCanvas.Of(canvas => (int)Paint(canvas));
+    internal override Plot Draw() => PlotCanvas.Of(canvas => (int)Paint(canvas));
 
     private protected static string SignOf(ChartRow row) => row.Problems is "" ? "" : "⚠ ";
 

@@ -34,7 +34,7 @@ internal sealed record RunPlot(PlayedRun Played) : Picture
         }
     }
 
-    protected override Plot Draw(bool isSvg) => PlotCanvas.Of(Draw);
+    internal override Plot Draw() => PlotCanvas.Of(Draw);
 
     private static double Paragraph(PlotCanvas canvas, string text, double x, double y, double width, float size,
         Color color)

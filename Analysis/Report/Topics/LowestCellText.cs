@@ -16,12 +16,11 @@ internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
 
     private Claims Sentences()
     {
-        string? baselines = lowest.VersusOwn is null ? null
-            : $"The baseline is the scenario's own values. The data files compare with {result.Sets[0]}.";
+        bool isFromOwn = lowest.Own?.Set == result.Sets[0] && result.Sets[0] != result.Levels[0].Set;
         Claims claims = new(Topic.Sweep)
         {
             MayLead = false,
-            Caveats = [("baseline", baselines)],
+            Caveats = [("baseline", isFromOwn ? "The baseline is the scenario's own values." : null)],
             Explanations = [Difference()],
         };
         Prose text = Own() is { } own ? Say($"{Observed()} {own}") : Observed();

@@ -55,22 +55,16 @@ internal sealed class OutcomeAnswer
     /// <summary>The outcomes that a sweep's opening has left to tell.</summary>
     private IEnumerable<Diagnostic> Untold => outcomes.Told.Except(Leading?.Kinds ?? []);
 
-    /// <summary>Programs find each sentence under the topic that it has in earlier releases.</summary>
-    private Topic OfChain => LivenessText.IsMeasured(result) ? Topic.Liveness : Topic.Symptoms;
-
-    private Topic OfPlan => result.Divergence is null ? Topic.Study : Topic.Divergence;
-
     /// <summary>Puts the outcomes before a study's evidence, and before any ranking.</summary>
     public Claims AddedTo(Claims study)
     {
-        (Topic Topic, Prose? Text)[] told =
+        Prose?[] told =
         [
-            (Topic.Expectations, ExpectationText.Sentence(result)), .. OfSweep(), .. Harms(), .. Differences(),
-            .. Costs(), .. Achieved(), (OfChain is Topic.Liveness ? OfChain : OfPlan, Absent()),
-            (Topic.Study, names.Unmarked()),
+            ExpectationText.Sentence(result), .. OfSweep(), .. Harms(), .. Differences(), .. Costs(), .. Achieved(),
+            Absent(), names.Unmarked(),
         ];
-        IEnumerable<AnswerClaim> claims = told.Where(one => one.Text is not null).Select((one, i) =>
-            new AnswerClaim(one.Topic, i == 0 ? ClaimRank.Conclusion : ClaimRank.Qualifier, one.Text!)
+        IEnumerable<AnswerClaim> claims = told.OfType<Prose>().Select((sentence, i) =>
+            new AnswerClaim(Topic.Study, i == 0 ? ClaimRank.Conclusion : ClaimRank.Qualifier, sentence)
             { Place = ClaimPlace.Outcome });
         Claims seeds = new(Topic.Study) { Caveats = [ContrastText.Evidence(null, result.Seeds)] };
         return study with
@@ -78,27 +72,23 @@ internal sealed class OutcomeAnswer
     }
 
     /// <summary>A sweep opens with what differs between its levels, even if something graver is rare.</summary>
-    private IEnumerable<(Topic, Prose?)> OfSweep()
+    private IEnumerable<Prose?> OfSweep()
     {
-        if (Leading is not { Kinds: var kinds }) return LeadingTimes().Select(OfStudy);
+        if (Leading is not { Kinds: var kinds }) return LeadingTimes();
         if (IsCountedByRole(kinds[0]) && result.Arms is not [])
         {
             IEnumerable<Prose> curves = [.. new CurveText(result) { NamesAxis = names.LacksKey }.OfDivergence()];
             names.LacksKey = false;
-            return [.. curves.Select(OfStudy), (Topic.Reason, ReasonText.WhyNodesDiverged(result))];
+            return [.. curves, ReasonText.WhyNodesDiverged(result)];
         }
 
         bool isOfStalls = kinds[0].Rule.Rank is OutcomeRank.Stall;
         FindingRule[] rules = isOfStalls ? [OtherOutcomes.Stall, OtherOutcomes.Pause] : [kinds[0].Rule];
-        Topic topic = rules[0].Rank is OutcomeRank.Losses ? Topic.Losses : OfChain;
-        Prose?[] told =
+        return
         [
             .. kinds.OrderByDescending(kind => kind.Occurrences.Max(one => one.Size?.Value)).SelectMany(sentences.Tell),
             Spared(rules[0].Absence ?? "that did not happen", rules),
         ];
-        return told.Select(sentence => (topic, sentence));
-
-        static (Topic, Prose?) OfStudy(Prose sentence) => (Topic.Study, sentence);
     }
 
     /// <summary>The times that differ between a sweep's levels, if no outcome does.</summary>
@@ -113,29 +103,28 @@ internal sealed class OutcomeAnswer
         .OrderBy(one => OpensWithTimes && one.Contrasted is null).SelectMany(one => one.Sentences(sentences));
 
     /// <summary>The outcomes that are graver than a stall, and the sets that had none of them.</summary>
-    private IEnumerable<(Topic, Prose?)> Harms()
+    private IEnumerable<Prose?> Harms()
     {
         Diagnostic[] harms = [.. Untold.Where(one => one.Rule.Rank < OutcomeRank.Stall)];
         foreach (Diagnostic harm in harms)
         {
             if (!IsCountedByRole(harm))
             {
-                Topic topic = harm.Rule == OtherOutcomes.HeldRollout ? Topic.Divergence : OfChain;
-                foreach (Prose sentence in sentences.Tell(harm)) yield return (topic, sentence);
+                foreach (Prose sentence in sentences.Tell(harm)) yield return sentence;
                 continue;
             }
 
-            yield return (Topic.Divergence, CurveLine.NumericFactor(result) is not null
+            yield return CurveLine.NumericFactor(result) is not null
                 ? Prose.Join("\n", sentences.Tell(harm))
-                : DivergenceCounts.Of(result, names)?.Text() ?? DivergenceText.Conclusion(ArmText.ByLabel(result)));
-            yield return (Topic.Reason, ReasonText.WhyNodesDiverged(result));
+                : DivergenceCounts.Of(result, names)?.Text() ?? DivergenceText.Conclusion(ArmText.ByLabel(result));
+            yield return ReasonText.WhyNodesDiverged(result);
         }
 
         // The counts of several sets have the calculated risks, and name the sets without a divergence.
         if (result.Divergence is not null && (result.Sets.Count == 1 || !harms.Any(IsCountedByRole)))
         {
             foreach (string metric in result.Decides)
-                yield return (Topic.Divergence, new ReadoutCounts(result, names).CalculatedRisk(metric));
+                yield return new ReadoutCounts(result, names).CalculatedRisk(metric);
         }
 
         FindingRule[] others = [.. harms.Where(harm => !IsCountedByRole(harm)).Select(harm => harm.Rule)];
@@ -143,18 +132,18 @@ internal sealed class OutcomeAnswer
         // "None of this" also covers the harm that a sweep opened with.
         if (Leading?.Kinds[0].Rule is { Rank: < OutcomeRank.Stall } opening) others = [opening, .. others];
         string absence = others is [var only] ? only.Absence ?? "that did not happen" : "none of this happened";
-        yield return (OfChain, Spared(absence, others));
+        yield return Spared(absence, others);
     }
 
     private bool IsCountedByRole(Diagnostic harm) =>
         harm.Rule.Tally == Tally.DivergedRuns && result.Divergence is not null;
 
     /// <summary>If sets have the same outcomes but recover from them at different speeds, that comes first.</summary>
-    private IEnumerable<(Topic, Prose?)> Differences()
+    private IEnumerable<Prose?> Differences()
     {
         if (!DiffersInRecovery) yield break;
-        yield return (Topic.Study, plan.Recovered(sentences));
-        if (LargestDifference?.Metric != Recovery.Time.Name) yield return (Topic.Study, Difference());
+        yield return plan.Recovered(sentences);
+        if (LargestDifference?.Metric != Recovery.Time.Name) yield return Difference();
     }
 
     private Prose? Difference()
@@ -170,28 +159,28 @@ internal sealed class OutcomeAnswer
     }
 
     /// <summary>The stalls and pauses, the losses, the metric that differs most, and the wait.</summary>
-    private IEnumerable<(Topic, Prose?)> Costs()
+    private IEnumerable<Prose?> Costs()
     {
         Diagnostic[] stalls = [.. Untold.Where(one => one.Rule.Rank is OutcomeRank.Stall)
             .OrderByDescending(outcome => outcome.Occurrences.Max(one => one.Size?.Value))];
-        foreach (Prose sentence in stalls.SelectMany(sentences.Tell)) yield return (OfChain, sentence);
+        foreach (Prose sentence in stalls.SelectMany(sentences.Tell)) yield return sentence;
         if (stalls is not [] && Leading?.Kinds[0].Rule.Rank is not OutcomeRank.Stall)
-            yield return (OfChain, Spared(OtherOutcomes.Stall.Absence, OtherOutcomes.Stall, OtherOutcomes.Pause));
+            yield return Spared(OtherOutcomes.Stall.Absence, OtherOutcomes.Stall, OtherOutcomes.Pause);
         foreach (Diagnostic loss in Untold.Where(one => one.Rule.Rank is OutcomeRank.Losses))
         {
-            foreach (Prose sentence in sentences.Tell(loss)) yield return (Topic.Losses, sentence);
-            yield return (Topic.Losses, Spared(loss.Rule.Absence, loss.Rule));
+            foreach (Prose sentence in sentences.Tell(loss)) yield return sentence;
+            yield return Spared(loss.Rule.Absence, loss.Rule);
         }
 
-        if (!DiffersInRecovery) yield return (Topic.Study, Difference());
+        if (!DiffersInRecovery) yield return Difference();
         if (OpensWithTimes && plan.Activations is []) yield break;
         IEnumerable<Prose> finality = WaitQuantile.OfFinality(outcomes).SelectMany(one => one.Sentences(sentences));
-        foreach (Prose sentence in WaitSentences().Concat(finality)) yield return (Topic.Study, sentence);
+        foreach (Prose sentence in WaitSentences().Concat(finality)) yield return sentence;
     }
 
-    private IEnumerable<(Topic, Prose?)> Achieved() => plan.Sentences(sentences)
+    private IEnumerable<Prose?> Achieved() => plan.Sentences(sentences)
         .Skip(OpensWithTimes && plan.Activations is not [] ? 1 : 0)
-        .Append(DiffersInRecovery ? null : plan.Recovered(sentences)).Select(sentence => (OfPlan, sentence));
+        .Append(DiffersInRecovery ? null : plan.Recovered(sentences));
 
     private Prose? Spared(string? absence, params FindingRule[] rules) =>
         absence is not null && outcomes.Spared(rules) is [_, ..] spared

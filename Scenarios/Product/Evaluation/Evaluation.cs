@@ -25,7 +25,7 @@ internal static class Evaluation
                 return CommonOutcome(runs, StudyKind.Map, ReportKind.Map);
             case { ComparesSets: true } when hasRuns:
                 ScenarioOutcome sets = evaluateSets?.Invoke(runs) ?? EvaluateSets(runs, runs.Judged);
-                // An upgrade study that expands to a grid also gets the grid reports, for compatibility with 0.2.0.
+                // An upgrade study that expands to a grid also gets the grid reports.
                 return runs.Scenario.Grid is null ? sets : sets with { Grid = GridReport.Of(runs, runs.Scenario.Grid) };
             case { Grid: { } grid } when hasRuns:
                 return Evaluate(runs, GridReport.Of(runs, grid));
@@ -51,9 +51,6 @@ internal static class Evaluation
         {
             PlannedSubject = subject,
             HasStudyDefaults = runs.IsStudy && runs.Scenario.Criteria.Written.Count + runs.Scenario.Limits.Count == 0,
-            // Released estimates keep their places in result.json.
-            Estimates = [.. result.Estimates.OrderBy(estimate =>
-                (RunPeriods.Has(estimate.Metric), added.Contains(estimate.Metric)))],
             Problems = [.. result.Problems, .. reversals, .. runs.IsStudy ? [] : SetEvaluation.Overloads(judged)],
         };
         if (runs.IsStudy)

@@ -44,7 +44,6 @@ public sealed class AddedOutcomeTests
     {
         sources.AddSample("Analysis/Divergence/Installation.cs");
         sources.Extend("Analysis/Divergence/OutcomeCatalogue.cs", "NoticedIncident.Kind,", " Installation.Kind,");
-        AddedMetricTests.AddEntry(sources, "[Installation.Kind.Metric]");
     }
 
     [Test]

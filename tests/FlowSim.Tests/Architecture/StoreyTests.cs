@@ -78,8 +78,7 @@ public sealed class StoreyTests
         Assert.That(types.Select(type => type.Namespace!).Distinct(StringComparer.Ordinal),
             Is.EquivalentTo(storeys.SelectMany(storey => storey)), "every folder has a place in the drawing");
         Assert.That(
-            // The released TuneStudy keeps its namespace, and forwards to the decision rule above it.
-            from user in types.Where(type => type != typeof(TuneStudy))
+            from user in types
             from used in Own(References.Of(user)).Where(used => house.Contains(used.Assembly))
             where !Same(user.Namespace, used.Namespace) && StoreyOf(used, storeys) >= StoreyOf(user, storeys)
             select $"{user} uses {used}", Is.Empty);
@@ -103,9 +102,7 @@ public sealed class StoreyTests
         string[] steps = ["Reading", "Format", "Planning", "Records", "Workers", "Evaluation"];
         TypeUse[] uses = [.. TypeUse.Below(Product).Where(use => steps.Contains(FolderOf(use.User)))];
         Assert.That(uses.Select(use => FolderOf(use.User)).Distinct(StringComparer.Ordinal), Is.EquivalentTo(steps));
-        // The released FileFormat names the writer of each format's CSV files.
-        Assert.That(uses.Where(use => IsIn(use.Home, Report) && ReportStoreyOf(use.Home) >= WordingStoreys
-            && (Path.GetFileName(use.User), use.Type) != ("FileFormat.cs", typeof(CsvFiles))), Is.Empty);
+        Assert.That(uses.Where(use => IsIn(use.Home, Report) && ReportStoreyOf(use.Home) >= WordingStoreys), Is.Empty);
         Assert.That(uses.Where(use => IsIn(use.Home, Product + "Output/")), Is.Empty);
         // Evaluation takes the runs that were simulated, but knows no command, option or results folder.
         Assert.That(uses.Where(use => IsIn(use.Home, Product + "Running/")

@@ -124,7 +124,7 @@ internal static class SomePage
                 ]),
             }),
         ];
-        return Software.Of(runs, ["set"], set => [set])!;
+        return Shorthands.SoftwareIn(runs)!;
     }
 
     private static MapStudy SomeMap()

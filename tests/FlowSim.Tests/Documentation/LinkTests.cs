@@ -1,4 +1,3 @@
-using System.IO.Compression;
 using System.Text.RegularExpressions;
 using FlowSim.Tests.Tidy;
 
@@ -18,29 +17,6 @@ public sealed partial class LinkTests
         "exit code", "gossip", "seal", "seed", "upgrade",
     ];
 
-    /// <summary>What releases print or write: in templates, profiles, messages, reports and the meanings of metrics.
-    /// </summary>
-    private static readonly string[] Printed =
-    [
-        "docs/plan-an-upgrade.md", "docs/write-a-scenario.md", "docs/reference/metrics.md", "docs/model.md",
-        "docs/divergence.md#exposure-and-risk", "docs/load.md#metrics", "docs/load.md#lost-transactions",
-        "docs/read-results.md#symptoms", "docs/read-results.md#schedule-drift", "docs/statistics.md#periods",
-        "docs/try-your-own-rule.md#write-an-upgrade-procedure",
-    ];
-
-    [Test]
-    public void Every_path_that_a_release_prints_is_valid() => Assert.That(Printed.Where(IsBroken), Is.Empty);
-
-    [Test]
-    public void Every_link_in_the_meaning_of_a_metric_counts_as_printed() => Assert.That(
-        MetricCatalogue.WithPeriods.SelectMany(metric => Link().Matches(metric.Meaning))
-            .Select(link => Target("docs/reference/metrics.md", link.Groups[2].Value) + link.Groups[3].Value),
-        Is.Not.Empty.And.All.AnyOf(Printed));
-
-    [Test]
-    public void Every_path_in_the_files_of_a_release_is_valid() => AssertPathsAreValid(Repository.Files(".zip")
-        .Where(archive => archive.StartsWith("tests/released/", StringComparison.Ordinal)).SelectMany(TextsIn));
-
     [Test]
     public void Every_path_in_the_sources_is_valid() =>
         AssertPathsAreValid(Repository.Files(".cs", ".yaml", ".yml", ".sh", ".props").Select(Repository.Text));
@@ -53,8 +29,7 @@ public sealed partial class LinkTests
 
     [Test]
     public void The_index_lists_every_page() => Assert.That(
-        Repository.Files(".md").Where(page => Regex.IsMatch(page, "^docs/(reference/)?[^/]+$") && page is not Index)
-            .Where(page => !Repository.Text(page).StartsWith("# Moved\n", StringComparison.Ordinal)),
+        Repository.Files(".md").Where(page => Regex.IsMatch(page, "^docs/(reference/)?[^/]+$") && page is not Index),
         Is.Not.Empty.And.SubsetOf(LinksOf(Index).Select(link => link.Page)));
 
     [TestCaseSource(nameof(Terms))]
@@ -75,16 +50,6 @@ public sealed partial class LinkTests
     {
         string page = path.Split('#')[0];
         return !File.Exists(Path.Combine(Repository.Root, page)) || Section(page, path[page.Length..]) is null;
-    }
-
-    private static IEnumerable<string> TextsIn(string archive)
-    {
-        using ZipArchive zip = ZipFile.OpenRead(Path.Combine(Repository.Root, archive));
-        foreach (ZipArchiveEntry entry in zip.Entries)
-        {
-            using StreamReader reader = new(entry.Open());
-            yield return reader.ReadToEnd();
-        }
     }
 
     private static IEnumerable<(string Text, string Page, string Anchor)> LinksOf(string page) =>

@@ -107,17 +107,6 @@ public sealed class OlderRunsTests
     }
 
     [Test]
-    public void Types_that_the_second_release_documented_still_work()
-    {
-        Assert.That(Seams.On(EngineKind.SimSharp).Queue(), Is.TypeOf(Seams.On(QueueKind.SimSharp).Queue().GetType()));
-        Assert.That(FigureFamilies.All.Select(family => family.Id),
-            Is.EqualTo(PublishedFigures.All.Select(figures => figures.Id)));
-        Assembly program = typeof(CommandLine).Assembly;
-        foreach (Type type in (Type[])[typeof(IFigureFamily), typeof(Plan), typeof(ResultsFolder)])
-            Assert.That(program.GetType(type.FullName!), Is.EqualTo(type));
-    }
-
-    [Test]
     public void A_reworded_profile_is_no_edit_of_the_file() => Assert.That(
         CheckText.PlanChange(["calibrated: as worded then", "--a=1 --b=1"], ["calibrated: as now", "--a=1 --b=2"]),
         Is.EqualTo("the file has --b=2 instead of --b=1"));

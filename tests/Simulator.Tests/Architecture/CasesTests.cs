@@ -139,7 +139,7 @@ public sealed class CasesTests
             VerifyTimeout = Quantiles.Constant(3),
             Persist = Quantiles.Constant(0),
         };
-        var processing = new Processing(spec, [], Pair, [1, 2], new Luck(1));
+        var processing = new Processing([spec], [], Pair, [1, 2], new Luck(1));
         Assert.That(Messages.Select(message => processing.CheckEnd(SimTime.Zero, 1, 0, message).Nanoseconds),
             Is.EqualTo(new[]
             {
@@ -153,7 +153,7 @@ public sealed class CasesTests
     public void Every_signature_of_a_message_is_checked()
     {
         ProcessingSpec spec = Some.FreeProcessing with { CheckSignature = Quantiles.Constant(100) };
-        var processing = new Processing(spec, [], Pair, [1, 2], new Luck(1));
+        var processing = new Processing([spec], [], Pair, [1, 2], new Luck(1));
         long[] costs = [.. Messages.Select(message => processing.CheckEnd(SimTime.Zero, 1, 0, message).Nanoseconds)];
         Assert.That(costs[..3], Is.EqualTo(new[] { 400, 200, 300 }));
     }
@@ -164,7 +164,7 @@ public sealed class CasesTests
     public void Votes_share_the_cores_of_their_node(int cores, int atOnce)
     {
         ProcessingSpec spec = Some.FreeProcessing with { Cores = cores, VerifyVote = Quantiles.Constant(100) };
-        var processing = new Processing(spec, [], Pair, [1, 2], new Luck(1));
+        var processing = new Processing([spec], [], Pair, [1, 2], new Luck(1));
         Message vote = Messages.First(message => message is Message.Vote);
         SimTime?[] done = [.. Enumerable.Range(0, 3).Select(_ => processing.Checked(SimTime.Zero, 1, 0, vote))];
         Assert.That(done[..atOnce], Is.All.EqualTo(new SimTime(100)));

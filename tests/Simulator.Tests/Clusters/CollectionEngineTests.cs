@@ -160,9 +160,9 @@ public sealed class CollectionEngineTests
         Guarantee[] first = [.. Enumerable.Range(0, 4).Select(height => GuaranteeOf(0, height))];
         Guarantee[] second = [.. Enumerable.Range(0, 4).Select(height => GuaranteeOf(1, height))];
         Assert.That(store.Find([.. first, .. second]), Is.Empty);
-        store.Add(new ClusterId(0), new Height(1));
-        store.Add(new ClusterId(0), new Height(2));
-        store.Add(new ClusterId(1), new Height(0));
+        store.Add(new ClusterId(0), new Height(1), collection: null);
+        store.Add(new ClusterId(0), new Height(2), collection: null);
+        store.Add(new ClusterId(1), new Height(0), collection: null);
         Assert.That(store.Find([.. first, .. second]),
             Is.EqualTo(first[..3].Append(second[0]).Select(guarantee => guarantee.Collection)));
     }

@@ -189,7 +189,7 @@ public sealed class CollectionPayloadsTests
 
     private void Wait(params Transaction[] transactions)
     {
-        foreach (Transaction transaction in transactions) mempool.Add(transaction);
+        foreach (Transaction transaction in transactions) mempool.Add(transaction, stages: null);
     }
 
     private Collection Build(ulong final, ClusterSpec? spec = null, Block? parent = null) =>

@@ -40,7 +40,7 @@ public sealed class IngestTests
     public void A_full_mempool_drops_the_oldest()
     {
         var mempool = new Mempool(3);
-        foreach (ulong id in new ulong[] { 1, 2, 3, 1, 4 }) mempool.Add(Main.Transaction(id, 1));
+        foreach (ulong id in new ulong[] { 1, 2, 3, 1, 4 }) mempool.Add(Main.Transaction(id, 1), null);
         Assert.That(Waiting(mempool), Is.EqualTo(new ulong[] { 2, 3, 4 }));
         Assert.That(mempool.Contains(new TransactionId(1)), Is.False);
         mempool.Remove(new TransactionId(3));

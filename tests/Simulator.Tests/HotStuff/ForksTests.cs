@@ -49,7 +49,6 @@ public sealed class ForksTests
 
         Assert.That(forks.FinalizedView, Is.EqualTo(new View(2_000_000_000)));
         Assert.That(forks.Find(Block(1, 2).Id), Is.Null);
-        Assert.That(forks.BlocksAt(new View(2)), Is.Empty);
         Assert.That(forks.Find(forks.FinalizedBlock.Id), Is.Not.Null);
     }
 
@@ -66,7 +65,7 @@ public sealed class ForksTests
             new ForksEvent(ForksChange.DoubleProposal, Block(1, -2), Block(1, 2)),
             new ForksEvent(ForksChange.Incorporated, Block(1, -2)),
         }));
-        Assert.That(forks.BlocksAt(new View(2)), Is.EqualTo(new[] { Block(1, 2), Block(1, -2) }));
+        Assert.That(new[] { Block(1, 2), Block(1, -2) }.Select(block => forks.Find(block.Id)), Has.None.Null);
     }
 
     [Test]
@@ -125,7 +124,7 @@ public sealed class ForksTests
         Assert.That(forks.FinalizedView, Is.EqualTo(new View(3)));
 
         forks.AddValidated(Block(99, -3), events);
-        Assert.That(forks.BlocksAt(new View(3)), Is.EqualTo(new[] { Block(2, 3), Block(99, -3) }));
+        Assert.That(new[] { Block(2, 3), Block(99, -3) }.Select(block => forks.Find(block.Id)), Has.None.Null);
         Assert.That(() => forks.AddValidated(Block(9, 9), events), Throws.InstanceOf<ArgumentException>());
     }
 

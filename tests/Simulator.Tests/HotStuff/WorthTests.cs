@@ -47,7 +47,7 @@ public sealed class WorthTests
     [Test]
     public void A_follower_reads_each_block_once_and_neither_votes_nor_timeout_objects()
     {
-        var follower = new Follower(Disk.Bootstrapped(Root), Members, null);
+        var follower = new Follower(Disk.Bootstrapped(Root), Members, null, null, ConsensusRules.FlowGo, null);
         Assert.That(follower.WorthOf(First), Is.EqualTo(Worth.Reading));
         Take(follower, First);
         Assert.That(follower.WorthOf(First), Is.EqualTo(Worth.Nothing));

@@ -52,13 +52,6 @@ public sealed class IdentityTableTests
     }
 
     /// <summary>The status of each node by index, by first letters; a gap for who is in no epoch.</summary>
-    private static string Table(KeyValueSnapshot state)
-    {
-        var table = IdentityTable.Of(state.Epochs);
-        Assert.That(table.Select(i => i.Participant.Id), Is.Ordered.And.Unique);
-        char[] letters = [.. Enumerable.Repeat(' ', table[^1].Participant.Id.Index + 1)];
-        foreach (Identity identity in table)
-            letters[identity.Participant.Id.Index] = identity.Status.ToString()[0];
-        return new string(letters);
-    }
+    private static string Table(KeyValueSnapshot state) => string.Concat(Enumerable.Range(0, 20)
+        .Select(node => state.Epochs.StatusOf(new NodeId(node))?.ToString()[0] ?? ' ')).TrimEnd();
 }

@@ -104,13 +104,9 @@ public sealed class SnapshotTests
     }
 
     [Test]
-    public void A_forgotten_block_has_no_children()
+    public void An_unknown_block_has_no_children()
     {
         var snapshots = new Snapshots(new BlockId(1), Root, VersionSupport.FlowGo);
-        snapshots.Add(new BlockId(2), new BlockId(1), new View(200), []);
-        Assert.That(snapshots.Of(new BlockId(2)), Is.SameAs(Root));
-
-        snapshots.Forget(new BlockId(2));
         Assert.That(snapshots.Of(new BlockId(2)), Is.Null);
         Assert.That(() => snapshots.Add(new BlockId(3), new BlockId(2), new View(201), []),
             Fails(ProtocolStateFault.ParentNotFound));

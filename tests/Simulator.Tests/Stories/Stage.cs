@@ -72,7 +72,7 @@ internal sealed class Stage(Setting setting)
         ICore core = setting.Nodes[node].Role == Role.Consensus
             ? new Replica(new ReplicaStart(new NodeId(node), disk, setting.Epochs,
                 Some.Set(setting.CruiseControl), SafetyConstants.FlowGo))
-            : new Follower(disk, setting.Epochs, null);
+            : new Follower(disk, setting.Epochs, null, null, ConsensusRules.FlowGo, null);
         actors[node] = new Actor(core);
         Step(node, new Input(InputKind.Started, default, null));
     }

@@ -50,7 +50,7 @@ public sealed class BacklogTests
             VerifyVote = Quantiles.Constant(64),
             VerifyTimeout = Quantiles.Constant(32),
         };
-        var processing = new Processing(costs, [], nodes, [1], new Luck(1));
+        var processing = new Processing([costs], [], nodes, [1], new Luck(1));
         Message message = MessageOf(kind);
         int taken = 0;
         while (processing.Checked(SimTime.Zero, 0, 0, message) != SimTime.Never) taken++;
@@ -100,7 +100,7 @@ public sealed class BacklogTests
         return isConsensus
             ? new Replica(new ReplicaStart(new NodeId(0), disk, epochs, spec.Parameters,
                 SafetyConstants.FlowGo, sync))
-            : new Follower(disk, epochs, sync);
+            : new Follower(disk, epochs, sync, null, ConsensusRules.FlowGo, null);
     }
 
     /// <summary>Whether a block waits: a participant asks for its parent, a follower would hand it out.</summary>

@@ -12,7 +12,7 @@
  */
 
 /**
- * A scenario that an earlier release left in the report has only sentences.
+ * A scenario without a result has only sentences.
  * @param {Scenario} scenario
  * @returns {AnswerParts}
  */
@@ -132,13 +132,10 @@ const listPart = (name, lines) => lines.length === 0 ? [] : [
     element('dl', {}, ...lines.flatMap(({ label, text }) => [element('dt', {}, label), element('dd', {}, text)])))];
 
 /**
- * A scenario's main picture. One that an earlier release left in the report has its first chart instead.
+ * A scenario's main picture.
  * @param {Scenario} scenario
  */
-const mainPicture = scenario => {
-  const chart = scenario.main === undefined ? scenario.overview?.charts[0] : scenario.main;
-  return pagesOf(chart ? [chart] : [], scenario).slice(0, 1);
-};
+const mainPicture = scenario => pagesOf(scenario.main ? [scenario.main] : [], scenario).slice(0, 1);
 
 /**
  * Draws the main picture so that it ends with the first screen, unless that leaves it too little room.

@@ -4,8 +4,7 @@
  * @typedef {{ value: number, low: number | null, high: number | null }} Bar
  * @typedef {{ label: string, value: string, interval: string, change: string, changeInterval: string, verdict: string,
  *   tone: number, bar: Bar | null }} BlockRow
- * @typedef {{ title: string, caption?: string, headings: string[], rows: BlockRow[], notes: string[] }} ResultBlock As
- *   in C#. A scenario that an earlier release left in the report has no caption.
+ * @typedef {{ title: string, caption: string, headings: string[], rows: BlockRow[], notes: string[] }} ResultBlock
  */
 
 /** The cells of a row, in the order of the headings. */
@@ -32,7 +31,7 @@ const barCells = rows => {
 };
 
 /** @param {ResultBlock} block */
-const blockOf = ({ title, caption = title, headings, rows, notes }) => {
+const blockOf = ({ title, caption, headings, rows, notes }) => {
   const fields = blockFields.filter(field => rows.some(row => row[field])), bars = barCells(rows);
   const head = element('tr', {}, element('td'), ...bars.slice(0, 1).map(() => element('td', { class: 'barred' })),
     ...fields.map(field => element('th', { scope: 'col', 'data-field': field }, headings[blockFields.indexOf(field)])));

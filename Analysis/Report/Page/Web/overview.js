@@ -85,7 +85,7 @@ const findingLeads = ['A check failed in', 'The network had symptoms in',
   'Nodes diverged in', 'Nodes ran the wrong rules without diverging in'];
 
 /**
- * A scenario that an earlier release left in the report has no triage.
+ * A scenario without a result has no triage.
  * @param {Scenario} scenario
  * @returns {Triage}
  */

@@ -16,7 +16,7 @@
  * @property {{ headline: string, drawbacks: string[] }} [ofSubject] About the set on the cards, if
  *   the answer is about another.
  * @property {string[]} failures
- * @property {AnswerParts | null} [parts] Absent in a scenario that an earlier release left in the report.
+ * @property {AnswerParts | null} parts Null without a result.
  * @property {string[] | null} [codes] Those of all problems.
  * @property {string[]} sets
  * @property {Record<string, string>} [descriptions] By set.
@@ -26,7 +26,7 @@
  * @property {Panel[]} pictures
  * @property {Panel | null} beside
  * @property {Triage | null} [triage]
- * @property {Panel | null} [main] Absent in a scenario that an earlier release left in the report.
+ * @property {Panel | null} main
  * @property {Overview | null} [overview]
  * @property {Details | null} [details]
  * @property {DivergenceList | null} [divergences]

@@ -1,8 +1,7 @@
 // A sweep to explore: a slider per parameter over the simulated values. Every point's result is in the data.
 
 /**
- * @typedef {{ sets: string[], place: number[], overview: Overview | null, halts?: string }} SweepPoint
- *   Only a scenario that an earlier release left in the report has `halts`.
+ * @typedef {{ sets: string[], place: number[], overview: Overview | null }} SweepPoint
  * @typedef {{ factors: { label: string, stops: string[] }[], points: SweepPoint[], start: number }} Sliders
  */
 
@@ -43,7 +42,7 @@ kinds.sliders = (panel, scenario) => {
     if (!scenario.sets.includes(point.sets[0]) || point.sets.length > 1) return [];
     const place = scenario.places?.find(one => one.set === point.sets[0]);
     const words = [point.sets[0] === baseline ? 'baseline' : '', place?.text].filter(Boolean).join(', ');
-    return [element('b', { class: toneOf(place?.tone ?? 0) }, words), ` ${point.halts ?? ''}`];
+    return [element('b', { class: toneOf(place?.tone ?? 0) }, words)];
   };
 
   /** @param {HTMLElement} host */

@@ -12,7 +12,6 @@
  *   changes: { height: number | null, announced: number | null, passed: number | null }[], all: NodeHistory[],
  *   events: RunEvents | null, played?: Playback | null, scenario?: string | null, harm?: string | null,
  *   factor?: number, clock?: { simulated: number, real: number }[] | null, note?: string }} Run
- *   The optional members are absent in a scenario that an earlier release left in the report.
  *
  * @typedef {object} TimelineRow
  * @property {string} key

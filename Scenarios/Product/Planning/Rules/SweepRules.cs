@@ -10,16 +10,20 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Checks that a sweep can answer what is asked of it.</summary>
 internal static class SweepRules
 {
-    /// <summary>Whether all sets get one ranking. A curve does only if release 0.8.0 could sweep its inputs, which
-    /// gave it one.</summary>
-    public static bool IsRanked(Scenario scenario) => AxisOf(scenario) is null
-        || (Cells(scenario).Last() is { Count: <= 2 } levels
-            && !levels.Any(level => level.IsOfSurroundings || level.Kind is FactorKind.Series));
+    /// <summary>The set that the others are compared with. A sweep's first cell may be a mere corner of its grid, so a
+    /// ranking of cells starts from the one with the scenario's own values.</summary>
+    public static string BaselineOf(Scenario scenario)
+    {
+        bool ranksCells = scenario is { ComparesSets: true, Arms: [], Criteria.Committees: [] }
+            and { Sets: [{ Swept: not [] }, ..], Sets.Count: >= LowestCell.FewestCells }
+            && scenario.Criteria.Decides.Count + scenario.Limits.Count > 0 && AxisOf(scenario) is null;
+        return (ranksCells ? scenario.OwnCell?.Value : null) ?? scenario.Sets[0].Name;
+    }
 
     /// <summary>Refuses to test a ranking that a curve does not have.</summary>
     public static void RefuseFor(string what, Scenario scenario)
     {
-        if (IsRanked(scenario)) return;
+        if (AxisOf(scenario) is null) return;
         Place at = scenario.Sets[^1].Swept is [var level, ..] ? level.Key.At : scenario.Sets[^1].At;
         throw at.Error($"{what} needs one verdict, and a sweep of '{AxisOf(scenario)}' "
             + "has one for each level; write the levels as 'conditions', or draw the curve under another assumption "
@@ -28,7 +32,12 @@ internal static class SweepRules
 
     public static void Challenge(Scenario scenario)
     {
-        if (scenario.Challenge.Count > 0) RefuseFor("'challenge'", scenario);
+        if (scenario.Challenge.Count == 0) return;
+
+        // Scenario files must keep opening, and some challenge the changes along a small sweep of load or processing.
+        bool isOfWork = Cells(scenario).Last() is { Count: <= 2 } levels
+            && !levels.Any(level => level.IsOfSurroundings || level.Kind is FactorKind.Series);
+        if (!isOfWork) RefuseFor("'challenge'", scenario);
     }
 
     /// <summary>Warns if no difference can be significant, as every pair of cells takes a share of the error rate.

@@ -74,7 +74,6 @@ public sealed class SensitivityStudyTests
         SensitivityAnswer answer = SensitivityResult.Of(study).Answers.Single();
         Assert.That((answer.Reference, answer.MostInfluential), Is.EqualTo(((string?)null, "load")));
         Assert.That(answer.Variants.Single().Estimate!.Value, Is.EqualTo(3.0045).Within(1e-9));
-        Assert.That(SensitivityText.Of(study).Single(), Does.Contain("load"));
     }
 
     private static SensitivityAnswer Of(params OtherRuns[] worlds) =>

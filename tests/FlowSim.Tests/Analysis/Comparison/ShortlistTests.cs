@@ -53,7 +53,6 @@ public sealed class ShortlistTests
             Shortlist = Shortlist.Of(limits, [calm], criteria),
         };
         Assert.That(Decision.Of(judged).Winners, Is.EqualTo(new[] { "some" }));
-        Assert.That(ShortlistText.Of(judged.Shortlist), Does.StartWith("some is best."));
     }
 
     [Test]

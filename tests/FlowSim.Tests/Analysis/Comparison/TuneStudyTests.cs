@@ -60,8 +60,6 @@ public sealed class TuneStudyTests
     {
         JudgedStudy judged = Study(seeds, ("today", today, todayTimeouts), ("release", wait, timeouts));
         Assert.That(Result(judged).Tune!.Overall.Advice, Is.EqualTo(advice));
-        Assert.That(TuneAnswer.Of(TuneStudy.Of(judged)).Set,
-            Is.EqualTo(advice is TuneAdvice.Change ? "release" : "today"));
     }
 
     [Test]
@@ -76,7 +74,7 @@ public sealed class TuneStudyTests
 
     [Test]
     public void Of_tied_winners_one_that_never_breaks_a_limit_is_taken() => Assert.That(
-        TuneStudy.Of(Study(10, ("today", 3, 10), ("risky", 2, 10), ("steady", 2.01, 10))).ToTake.Set,
+        Result(Study(10, ("today", 3, 10), ("risky", 2, 10), ("steady", 2.01, 10))).Tune!.Overall.Set,
         Is.EqualTo("steady"));
 
     [Test]

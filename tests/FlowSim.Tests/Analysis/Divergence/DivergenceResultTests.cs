@@ -169,10 +169,6 @@ public sealed class DivergenceResultTests
             Assert.That(statement.Diagnostics.Where(one => one.Code is "halt").SelectMany(one => one.Occurrences)
                     .Select(one => (one.Scope.Set, one.Evidence.Runs)),
                 Is.EquivalentTo(halted.Select(arm => (arm.Set, arm.Halts.Count))));
-            if (trial > 0) continue;
-            using MemoryStream figure = new();
-            new DivergencePlot(result).WriteSvg(figure);
-            Assert.That(figure.Length, Is.Positive);
         }
     }
 

@@ -40,51 +40,6 @@ public sealed class GridTableTests
         Assert.That(table.Rows[1].Skip(2), Is.EqualTo(new[] { aSecond, bSecond }));
     }
 
-    [Test]
-    public void A_terminal_shows_the_scores_or_else_who_diverges()
-    {
-        Assert.That(GridTables.Headline(Grid).Title, Is.EqualTo("g: scoreboard"));
-        Assert.That(GridTables.Headline(Grid with { Scoreboard = [] }).Title,
-            Is.EqualTo("g: diverged process starts (not a divergence rate)" + All));
-    }
-
-    /// <summary>Fourteen strategies beside each other took three hundred columns.</summary>
-    [Test]
-    public void Many_strategies_have_a_line_each()
-    {
-        string[] strategies = ["a", "b", "c", "d", "e"];
-        (int Met, int Seeds, int Idle)[] seeds = [(3, 3, 0), (0, 3, 0), (2, 3, 0), (2, 3, 1), (1, 2, 0)];
-        GridStudy grid = Grid with
-        {
-            Strategies = strategies,
-            Scoreboard =
-            [
-                .. strategies.Select((name, i) => new GridScore("safe", [], name, seeds[i].Met, seeds[i].Seeds, 3)
-                    { Idle = seeds[i].Idle }),
-            ],
-        };
-        SummaryTable table = GridTables.Headline(grid);
-        Assert.That(table.Rows.Select(row => string.Join(' ', row)),
-            Is.EqualTo(new[] { "a yes", "b no", "c 2/3", "d -", "e ?" }));
-        Assert.That(table.Notes, Is.EqualTo(new[] { "1: safe" }));
-    }
-
-    [Test]
-    public void The_answer_begins_with_what_the_strategies_differ_in()
-    {
-        GridCell calm = Empty("a") with { Starts = 3, Manifest = Proportion.Of(0, 3), Lost = [Lost(40)] };
-        GridCell slow = calm with { Strategy = "b", Lost = [Lost(2.5)] };
-        GridStudy grid = new("g", ["a", "b"], [First], [1], null, 3, [calm, slow], []);
-        Assert.That(GridAnswer.Of(grid), Is.EqualTo(new[]
-        {
-            "network recovery time per run, best first: b 2.5 s; a 40.0 s",
-            "cases in which a start diverges: 0 of 1 with every strategy",
-        }));
-
-        static GridLoss Lost(double seconds) =>
-            new(DivergenceMetrics.NormalAfter, new Estimate(seconds, seconds, seconds, "s", 3), null);
-    }
-
     /// <summary>A dash is no measurement, 0 is one.</summary>
     [Test]
     public void What_did_not_happen_is_a_dash_and_what_never_came_of_it_is_0()

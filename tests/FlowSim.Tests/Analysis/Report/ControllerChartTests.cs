@@ -105,7 +105,6 @@ public sealed class ControllerChartTests
         Lanes lanes = Lanes.Of(runs)!;
         Assert.That(lanes.Seconds, Is.InRange(101, 106));
         Assert.That(lanes.Sets[0].Later, Does.Contain("2 of 5"));
-        Assert.That(ScenarioPlots.ControllerError(runs).Curves[0].Points[^1].X, Is.InRange(98, 104));
     }
 
     [Test]

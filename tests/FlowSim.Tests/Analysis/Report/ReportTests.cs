@@ -120,9 +120,9 @@ public sealed class ReportTests
                 .. run.Values, new MetricValue("fallback-time", fallback), new MetricValue("diverged-nodes", 0),
             ],
         };
-        SummaryTable table = AnswerTable.Of(
-            JudgedStudy.Of([run], Criteria.Usual), new HashSet<string>(StringComparer.Ordinal));
-        Assert.That(table.Rows[0][0], Does.StartWith(MetricCatalogue.Named(first).Called).IgnoreCase);
+        IEnumerable<JudgedMetric> shown =
+            SetEvaluation.InOrder(JudgedStudy.Of([run], Criteria.Usual), new HashSet<string>());
+        Assert.That(shown.First().Metric.Name, Is.EqualTo(first));
     }
 
     [Test]

@@ -9,7 +9,7 @@ public sealed class ReportWorkTests
         int evaluations = 0;
         using StringWriter text = new();
 
-        CsvFormat.WriteQualified(text, [new Column<string>("set", "", set => set)], released: null, Sets(),
+        CsvFormat.WriteQualified(text, [new Column<string>("set", "", set => set)], Sets(),
             set => new Estimated(set, null, null, null));
 
         Assert.That((evaluations, text.ToString()), Is.EqualTo((1, "set,qualifiers\nshort,\nlong,\n")));

@@ -120,10 +120,10 @@ public sealed class SweepPlotTests
             Samples = [.. ScopedRuns.Of(runs, null)],
             Estimates = [.. sets.Select(set => new MetricEstimate(Latency, "s", set, JudgedThere.Calm, estimate))],
         };
-        SweepPlot plot = new(result with
+        CurvesPlot plot = new(new FigureCharts(result with
         {
             Levels = [.. sets.Select(set => (set, new FactorLevel("x", set, null)))],
-        });
+        }, null).Sweep);
         return Generated.ExportedFigure.Of(plot).Text;
     }
 }

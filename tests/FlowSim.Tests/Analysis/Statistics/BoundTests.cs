@@ -14,12 +14,12 @@ public sealed class BoundTests
     }
 
     /// <summary>Where neither of two outages was over, the difference may be anything.</summary>
-    [TestCase(Bound.AtLeast, "unknown")]
-    [TestCase(Bound.None, "≥ +50.0, censored in 1")]
-    public void ADifferenceOfBoundsIsUnknown(Bound ofOther, string text)
+    [TestCase(Bound.AtLeast, Bound.InPart)]
+    [TestCase(Bound.None, Bound.AtLeast)]
+    public void ADifferenceOfBoundsIsUnknown(Bound ofOther, Bound ofDifference)
     {
         Bounded difference = new Bounded(150, Bound.AtLeast).Less(new Bounded(100, ofOther));
-        Assert.That(Estimate.OfMean([difference], "s")!.ToBareText(1, isDifference: true), Is.EqualTo(text));
+        Assert.That(Estimate.OfMean([difference], "s")!.Bound, Is.EqualTo(ofDifference));
     }
 
     [Test]

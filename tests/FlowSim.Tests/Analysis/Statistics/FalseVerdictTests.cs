@@ -18,8 +18,8 @@ public sealed class FalseVerdictTests
 
         public bool IsFalse(Claim claim, int seeds) => claim switch
         {
-            Claim.Better => Judgement.IsOfMost(claim, seeds) ? Lower <= 0.5 : Mean >= -Margin,
-            Claim.Worse => Judgement.IsOfMost(claim, seeds) ? Lower >= 0.5 : Mean <= Margin,
+            Claim.Better => Judgement.IsOfMost(claim, seeds, false) ? Lower <= 0.5 : Mean >= -Margin,
+            Claim.Worse => Judgement.IsOfMost(claim, seeds, false) ? Lower >= 0.5 : Mean <= Margin,
             Claim.Equivalent => Math.Abs(Mean) >= Margin,
             _ => false,
         };
@@ -58,8 +58,8 @@ public sealed class FalseVerdictTests
         int[] said = [.. Enumerable.Range(0, 200).Select(study =>
             Claims(harm, (ulong)study, 10).Last() is Claim.Better ? 1 : 0)];
         Assert.That(said.Average(), Is.InRange(0.35, 0.6), "where no harm came up: 0.92 to the tenth");
-        Assert.That(Judgement.IsOfMost(Claim.Better, 10), Is.True);
-        Assert.That(Judgement.IsOfMost(Claim.Better, SequentialTest.FewestForMean), Is.False);
+        Assert.That(Judgement.IsOfMost(Claim.Better, 10, false), Is.True);
+        Assert.That(Judgement.IsOfMost(Claim.Better, SequentialTest.FewestForMean, false), Is.False);
     }
 
     /// <summary>Nodes go down in some runs of both sets, and one set is better nevertheless.</summary>

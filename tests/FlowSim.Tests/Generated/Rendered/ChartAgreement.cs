@@ -67,7 +67,7 @@ internal sealed record ChartAgreement(string Name, ExportedFigure Figure, JsonEl
         .Any(facet => facet.Rows.All(row => row.Marks is [] || Figure.Has(row.Text)));
 
     private static JsonElement[] TradeOffsOf(ScenarioResult result) =>
-        [.. new FigureCharts(result.Shown, null).TradeOffs
+        [.. new FigureCharts(result, null).TradeOffs
             .Select(chart => JsonSerializer.SerializeToElement(chart, JsonSerializerOptions.Web))];
 
     private static T[] Read<T>(JsonElement chart, string name) =>

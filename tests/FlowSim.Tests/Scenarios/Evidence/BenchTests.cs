@@ -26,7 +26,7 @@ public sealed class BenchTests
         Assert.That(sections[0].GetProperty("columns").EnumerateArray().Select(column => column.GetString()),
             Is.EqualTo(
             [
-                "nodes", "oracles", "views", "1000 messages/CPU-s", "1000 events/CPU-s", "CPU us/decision",
+                "nodes", "checks", "views", "1000 messages/CPU-s", "1000 events/CPU-s", "CPU us/block",
                 "simulated s/CPU-s", "peak heap MB", "live heap MB", "peak RSS MB", "CPU us/view",
             ]), "the released columns");
         Assert.That(sections[0].EnumerateObject().Select(field => field.Name),

@@ -77,8 +77,9 @@ public sealed class UnmeasuredTests
             Has.All.Empty);
         IReadOnlyList<PlannedRun> plan = Plan.Of(ScenarioFile.Load(tiny.Scenario));
         var store = RecordStore.In(tiny.Results, Assert.Fail);
-        OnRecord[] all = [.. plan.Select(run => run.Scenario).Distinct().Select(one => OnRecord.Of(one, plan, store))];
-        Assert.That((all[0] with { Others = all[1..] }).Judged.Shortlist!.Sets.Select(set => (set.IsIn, set.IsOut)),
+        Scenario[] variants = [.. plan.Select(run => run.Scenario).Distinct()];
+        var all = OnRecord.LoadWithVariants(variants[0], variants[1..], plan, store.Find, [], asked: null);
+        Assert.That(all.Judged.Shortlist!.Sets.Select(set => (set.IsIn, set.IsOut)),
             Is.EqualTo(new[] { (!isBroken, isBroken), (!isBroken, isBroken) }));
     }
 

@@ -226,7 +226,7 @@ public sealed partial class EveryFindingTests
     private static string Short(ScenarioResult result)
     {
         using StringWriter text = new();
-        ShortAnswer.Write(text, result, ResultText.Of(result), null, null);
+        new AnswerWriter(text, null).Write(ResultText.Of(result).Parts);
         return text.ToString();
     }
 

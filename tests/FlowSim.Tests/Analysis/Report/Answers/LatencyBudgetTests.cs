@@ -82,7 +82,8 @@ public sealed class LatencyBudgetTests
     [Test]
     public void An_older_record_shows_not_stored()
     {
-        ScenarioResult old = With(_ => null), mixed = With(run => run.Key is (_, "slow", 1) ? null : run.Budget);
+        ScenarioResult old = With(_ => null);
+        ScenarioResult mixed = With(run => run.Key is { Set: "slow", Seed: 1 } ? null : run.Budget);
         Assert.That(Said(old), Does.Contain("not stored"));
         Assert.That(old.LatencyBudgets!.Select(one => one.IsStored), Is.EqualTo([false, false]));
         Assert.That(StageChart.All(mixed)[0].Bars[1].Text, Is.EqualTo("not stored"));

@@ -108,7 +108,7 @@ public sealed class RareBreachTests
     {
         ScenarioResult result = SetEvaluation.Of(judged);
         using StringWriter text = new();
-        ShortAnswer.Write(text, result, ResultText.Of(result), judged, null);
+        new AnswerWriter(text, null).Write(ResultText.Of(result).Parts);
         return string.Join(' ', text.ToString().Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries));
     }
 }

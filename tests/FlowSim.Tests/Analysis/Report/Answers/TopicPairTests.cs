@@ -213,7 +213,7 @@ public sealed class TopicPairTests
     private static Dictionary<string, string> Formats(ScenarioResult result)
     {
         using StringWriter brief = new(), details = new();
-        ShortAnswer.Write(brief, result, ResultText.Of(result), null, null);
+        new AnswerWriter(brief, null).Write(ResultText.Of(result).Parts);
         StatementWriter.WriteTerminal(details, ResultText.Of(result), null);
         JsonElement page = Reported.Unpacked(PageBlock.Of(
             new PageScenario("s", "", [], null, [], new PageCommand("s.yaml", ""), [], null).With(result), "").Data);

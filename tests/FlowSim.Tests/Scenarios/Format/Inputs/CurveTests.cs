@@ -75,7 +75,7 @@ public sealed class CurveTests
     }
 
     [Test]
-    public void The_answer_compares_with_the_own_values_and_the_data_with_the_first_cell()
+    public void The_answer_and_the_data_compare_with_the_own_values()
     {
         ScenarioResult result = Run(Asked, "sweep: { target-view-time: [900ms, 800ms, 700ms] }");
         AnswerParts parts = ResultText.Of(result).Parts;
@@ -83,7 +83,9 @@ public sealed class CurveTests
         Assert.That(parts.Results!.Caption, Does.EndWith("vs 800ms"));
         Assert.That(parts.Results.Blocks[0].Rows.Select(row => (row.Label, row.Verdict)),
             Is.EqualTo([("900ms", "worse"), ("800ms", ""), ("700ms", "better")]));
-        Assert.That(result.Decision!.Reference, Is.EqualTo("900ms"));
+        Assert.That((result.Sets[0], result.Decision!.Reference), Is.EqualTo(("800ms", "800ms")));
+        Assert.That(result.Estimates.Select(one => one.VersusBaseline?.Reference).OfType<string>().Distinct(),
+            Is.EqualTo(["800ms"]));
         Assert.That(result.Claims.Single(one => one.Rank is ClaimRank.Conclusion).Sentence, Does.Not.Contain("900ms"));
     }
 

@@ -60,7 +60,7 @@ public sealed class SweepLineTests
         ScenarioResult result = Run(Sets, $"faults: [{SlowLink}], sweep: {{ slow-link.extra: [0s, 10ms, 40ms] }}");
         Curves chart = new FigureCharts(result, null).Sweep[0];
         Assert.That(chart.Stops.Select(stop => stop.Place), Is.EqualTo([0, 0.5, 2]));
-        double[] xs = [.. ExportedFigure.Of(new SweepPlot(result)).Marks.Take(6).Select(mark => mark.X)];
+        double[] xs = [.. ExportedFigure.Of(new CurvesPlot([chart])).Marks.Take(6).Select(mark => mark.X)];
         Assert.That(xs.Select(x => 40 * (x - xs[0]) / (xs[^1] - xs[0])),
             Is.EqualTo((double[])[0, 0, 10, 10, 40, 40]).Within(0.1));
     }

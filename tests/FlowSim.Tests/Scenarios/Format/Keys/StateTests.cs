@@ -92,7 +92,8 @@ public sealed class StateTests
         using Written files = new Written()
             .With("fallback.json", Saved("""[ { "FirstView": 96400, "FinalView": 196399 } ]"""))
             .With("usual.json", Saved("null")).With("other.json", "[]");
-        SavedState saved = SavedState.Read(InputFile.Read(files.PathOf("fallback.json"), "f", _ => null!));
+        SavedState saved = SavedState.Of(
+            SnapshotReader.Read(InputFile.Read(files.PathOf("fallback.json"), "f", _ => null!)));
         Assert.That(saved, Is.EqualTo(new SavedState(91_000, 1_795_636_800, 7, 87_999, 1, new EpochTiming(
             new View(10_000), new View(196_399), 43_200 + 50_000, 1_795_640_000 + 50_000), true)
         {

@@ -50,7 +50,7 @@ public sealed class RealTimeTests
 
         Commitment? End(int image, RealTimeHeights? heights, int chunk) =>
             new VirtualMachine(upgrade.Images[image].ForEveryBlock, new Luck(1).For("chunks")) { RealTime = heights }
-                .Execute(height, null, default, (ulong)chunk);
+                .Execute(height, null, SimTime.Zero, default, (ulong)chunk);
     }
 
     [Test, Long]

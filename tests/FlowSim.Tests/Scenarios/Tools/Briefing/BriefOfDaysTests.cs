@@ -54,7 +54,7 @@ public sealed class BriefOfDaysTests
         BriefOrder order = OrderOf(files, strategy);
         Measurement run = new(new RunKey("s", "a", 1), [new MetricValue(DivergenceMetrics.FinalityLost.Name, 1.21e6)],
             new DurationHistogram(), new ViewSeries(1, []));
-        Outcome planned = new(new Rehearsal("as-planned", "") { Strategy = "", Length = SimDuration.Zero }, [run]);
+        Outcome planned = new(new Rehearsal("as-planned", "") { Length = SimDuration.Zero }, [run]);
         Preparations checks = new(order, order.Clusters);
         Assert.That(new LongAnswer(order, planned, checks).Text, Does.StartWith(answer));
         Outcome stuck = planned with { Runs = [run with { UnsealedSince = SimTime.Zero }] };
@@ -118,7 +118,7 @@ public sealed class BriefOfDaysTests
         Assert.That(order.Epoch!.Until(read.AddDays(14), order.Lengths).Select(epoch =>
             (epoch.Ends - epoch.KeysFrom, epoch.KeysUntil - epoch.KeysFrom)), Is.EqualTo(Enumerable.Repeat(
                 (TimeSpan.FromSeconds(32_000), TimeSpan.FromSeconds(24_000)), 2)));
-        Assert.That((order.HasUsualKeys, order.StateFor(Days)), Is.EqualTo((false, (string?)null)));
+        Assert.That((order.HasUsualKeys, order.FirstState(Days)), Is.EqualTo((false, (YamlMapping?)null)));
     }
 
     private static (int Code, string Output, string Error) Brief(Written files, string strategy, string at)

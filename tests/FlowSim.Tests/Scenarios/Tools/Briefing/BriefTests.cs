@@ -198,7 +198,7 @@ public sealed class BriefTests
         + "and had not resumed by the end.")]
     public void Every_standstill_counts_in_the_first_answer(string runs, bool isStop, string answer)
     {
-        Outcome planned = new(new Rehearsal("as-planned", "") { Strategy = "", Length = SimDuration.Zero },
+        Outcome planned = new(new Rehearsal("as-planned", "") { Length = SimDuration.Zero },
             [.. runs.Split(' ').Select(run => double.Parse(run, CultureInfo.InvariantCulture)).Select(lost =>
                 new Measurement(new RunKey("s", "a", 1),
                     [new MetricValue(DivergenceMetrics.FinalityLost.Name, Math.Max(0, lost))],
@@ -308,11 +308,13 @@ public sealed class BriefTests
         EpochAhead fallback = EpochAhead.At(read.AddDays(2), saved with { IsFallback = true }, week);
         DateTime first = read.AddSeconds(86_400 - 800);
         Assert.That((fallback.IsFallback, fallback.Ends), Is.EqualTo((true, first.AddSeconds(2 * 80_000))));
-        Assert.That((soon.StateAt(read.AddHours(15), SimDuration.FromSeconds(7200), week),
-            fallback.StateAt(fallback.Ends.AddHours(-1), SimDuration.FromSeconds(7200), week),
-            soon.StateAt(read, SimDuration.FromSeconds(7200), week)), Is.EqualTo((
+        Assert.That((StateAt(soon, read.AddHours(15)), StateAt(fallback, fallback.Ends.AddHours(-1)),
+            StateAt(soon, read)), Is.EqualTo((
             "{ view: 0, final-view: 40500, staking-ends: 4500 }", "{ view: 0, final-view: 5500, phase: fallback }",
             (string?)null)));
+
+        string? StateAt(EpochAhead epoch, DateTime begin) =>
+            epoch.FirstState(begin, SimDuration.FromSeconds(7200), week) is { } state ? BlockText.InLine(state) : null;
     }
 
     [Test]

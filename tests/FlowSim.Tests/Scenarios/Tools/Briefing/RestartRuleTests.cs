@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.RegularExpressions;
 
 namespace FlowSim.Tests.Scenarios;
@@ -109,7 +110,8 @@ public sealed class RestartRuleTests
         string[] Schedule(string strategy)
         {
             using RunbookFleet fleet = new(strategy, minutes, Least);
-            return [.. fleet.Scenario().Rollouts, .. Duties.Of(fleet.Order)[2].Skip(1)];
+            return [.. RolloutsOf(fleet.Scenario()).Select(rollout => BlockText.InLine(rollout)),
+                .. Duties.Of(fleet.Order)[2].Skip(1)];
         }
     }
 
@@ -144,7 +146,10 @@ public sealed class RestartRuleTests
         using RunbookFleet fleet = new("protocol-version", 10, [1, 1, 2, 3, 2], edit: Upgraded("(?!access-0)"));
         Rehearsal planned = fleet.Scenario();
         const string Back = "{ image: v0-49-0, of: { nodes: [access-0] }, from: 500s }";
-        var (_, trace) = fleet.Run(planned with { Rollouts = [.. planned.Rollouts, Back] });
+        var (_, trace) = fleet.Run(planned with
+        {
+            Upgrade = planned.Upgrade.With("rollouts", RolloutsOf(planned).Append(Parse(Back))) with { Rollouts = [] },
+        });
         Assert.That((trace.Returns, trace.ReturnsAtAnnouncement), Is.EqualTo((2, (int?)null)));
     }
 
@@ -152,11 +157,8 @@ public sealed class RestartRuleTests
     public void The_story_has_a_view_that_the_rollout_left_no_room_for()
     {
         using RunbookFleet fleet = new("protocol-version", 10, [1, 1, 2, 3, 2], edit: Upgraded("(?!access-0)"));
-        var (outcome, _) = fleet.Run(fleet.Scenario() with
-        {
-            Governance = "{ at: 9s, protocol-version: { version: 3, view: 1050 }, after-rollouts: true }",
-            Length = SimDuration.FromSeconds(900),
-        });
+        const string Act = "{ at: 9s, protocol-version: { version: 3, view: 1050 }, after-rollouts: true }";
+        var (outcome, _) = fleet.Run(Governed(fleet.Scenario(), Act) with { Length = SimDuration.FromSeconds(900) });
         Assert.That(RecordedTimeline.Of(outcome.Runs[0].Course)!.Texts,
             Has.One.EndsWith("the activation at view 1050"));
     }
@@ -210,7 +212,7 @@ public sealed class RestartRuleTests
     {
         using RunbookFleet fleet = new("rolling", 10, Least);
         const string Act = "{ at: 9s, freeze-period: 9, after-rollouts: true }";
-        Assert.That(() => fleet.Planned(fleet.Scenario() with { Governance = Act }),
+        Assert.That(() => fleet.Planned(Governed(fleet.Scenario(), Act)),
             Throws.TypeOf<ScenarioException>().With.Message.Contains("remove 'after-rollouts'"));
     }
 
@@ -260,4 +262,12 @@ public sealed class RestartRuleTests
 
     private static Func<string, string> Upgraded(string names) =>
         row => Regex.Replace(row, $"(?<=^({names}).*)0.49.0", "0.50.0");
+
+    private static IReadOnlyList<YamlNode> RolloutsOf(Rehearsal rehearsal) =>
+        rehearsal.Upgrade.Written([], "", Rehearsal.Text).Find("rollouts")!.Each;
+
+    private static Rehearsal Governed(Rehearsal rehearsal, string act) =>
+        rehearsal with { Upgrade = rehearsal.Upgrade with { Governance = [Parse(act)] } };
+
+    private static YamlNode Parse(string text) => YamlText.Parse(InputFile.Of("test", Encoding.UTF8.GetBytes(text)));
 }

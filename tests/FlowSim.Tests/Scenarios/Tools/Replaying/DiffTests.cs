@@ -50,8 +50,8 @@ public sealed class DiffTests
     [Test]
     public void Figures_that_differ_have_both_values() => Assert.That(ChangedFigure.Between(
         """{"build":"a","metrics":{"same":1,"other":2,"gone":3},"finality":{"perMillisecond":[1,2,3]}}""",
-        """{"build":"b","metrics":{"same":1,"other":4,"new":5},"finality":{"perMillisecond":[1,5,6]}}"""u8.ToArray())
-            .Select(figure => figure.ToString()), Is.EqualTo([
+        """{"build":"b","metrics":{"same":1,"other":4,"new":5},"finality":{"perMillisecond":[1,5,6]}}"""u8.ToArray(),
+        _ => true).Select(figure => figure.ToString()), Is.EqualTo([
                 "other: 2 in the older build, 4 in this one", "gone: 3 in the older build, none in this one",
                 "new: none in the older build, 5 in this one",
                 "finality.perMillisecond[1]: 2 in the older build, 5 in this one"]));

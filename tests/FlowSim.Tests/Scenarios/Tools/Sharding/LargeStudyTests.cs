@@ -23,7 +23,7 @@ public sealed class LargeStudyTests
         foreach (Selection asked in
             (Selection[])[new(null, null, null), new("tiny", "slow", null), new(null, null, 550)])
         {
-            IReadOnlyList<PlannedRun> own = new Shard(2, 7).Of(asked.Of(whole));
+            IReadOnlyList<PlannedRun> own = [.. asked.Of(whole).Where((_, place) => Shard.NumberOf(place, 7) == 2)];
             Assert.That(new IndexedPlan(file, asked, true).Of(new Shard(2, 7)).SelectMany(runs => runs).Select(Name),
                 Is.EquivalentTo(own.Concat(OtherWorlds.Of(own, whole)).Select(Name)).And.Not.Empty);
         }

@@ -14,7 +14,7 @@ public sealed class PageServerTests
     [Test]
     public void It_listens_on_loopback_only()
     {
-        using PageServer server = new(null);
+        using PageServer server = new(null, null, TextWriter.Null);
         Assert.That(IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners()
             .Where(end => end.Port == new Uri(server.Address).Port).Select(end => end.Address),
             Is.EqualTo((IPAddress[])[IPAddress.Loopback]));

@@ -1,0 +1,67 @@
+namespace FlowSim.Tests;
+
+/// <summary>Short ways to reach parts of the product that commands only use within a larger result.</summary>
+internal static class Shorthands
+{
+    extension(Sensitivity)
+    {
+        public static double OfAny(double perChunk, long chunks) =>
+            chunks == 0 ? 0 : Sensitivity.OfAny(chunks * Sensitivity.LogOfNone(perChunk));
+    }
+
+    extension(DivergenceText)
+    {
+        public static string Answer(DivergenceResult rates) =>
+            AnswerLines.InOneLine(DivergenceText.Conclusion(rates).Text);
+
+        public static IReadOnlyList<string> Failures(DivergenceResult rates, bool isShort) =>
+            [.. FindingCatalogue.Of(Framed(rates), isShort).Where(finding => !finding.IsInAnswer)
+                .Select(finding => finding.Line)];
+    }
+
+    extension(DivergenceAnswer)
+    {
+        public static Statement Of(DivergenceResult rates, bool isShort)
+        {
+            Claims claims = DivergenceAnswer.Evidence(rates) with { Conclusion = DivergenceAnswer.Conclusion(rates) };
+            Diagnostic[] findings = FindingCatalogue.Of(Framed(rates), isShort);
+            return Composer.Of(Framed(rates), [claims], findings) with
+            {
+                Diagnostics = [.. findings.Where(finding => !finding.IsInAnswer)],
+            };
+        }
+    }
+
+    extension(PageScenario page)
+    {
+        public static IReadOnlyList<Panel> PicturesOf(
+            JudgedStudy judged, IReadOnlyList<Measurement> runs, Costs? costs) =>
+            [.. ((Panel?[])[SoftwareIn(runs), costs, Lanes.Of(runs), Journey.Of(judged.Study)]).OfType<Panel>()];
+
+        public static PageScenario Of(string question, JudgedStudy judged, IReadOnlyList<Measurement> runs,
+            Costs? costs, IReadOnlySet<string> named, PageCommand repeat) =>
+            new(judged.Study.Scenario, question, [], null, judged.Study.Sets, repeat,
+                PageScenario.PicturesOf(judged, runs, costs), Margins.Of(judged, named));
+
+        public PageScenario With(ScenarioResult result, JudgedStudy? judged = null) => page.With(
+            result, judged, new AnswerContext(page.Repeat.File, page.Repeat.Options) { Seeds = page.Repeat.Seeds });
+    }
+
+    extension(SheetStep step)
+    {
+        public string Text => step.Action + (step.Command is null ? "" : $" Run '{step.Command}'.")
+            + $" Expect: {step.Expected} Otherwise: {step.Otherwise}";
+    }
+
+    public static void Publish(this RecordStore store, RunRecord record) =>
+        store.Publish(record.Id, RecordText.Write(record));
+
+    public static Software? SoftwareIn(IReadOnlyList<Measurement> runs) =>
+        Software.WithTimeline(runs) is [_, ..] shown
+            ? Software.Of([.. shown.Select(run => new PlayedRun(run))], [.. runs.Select(run => run.Key.Set)], ["set"],
+                set => [set])
+            : null;
+
+    private static ScenarioResult Framed(DivergenceResult rates) =>
+        FindingCatalogue.Frame([.. rates.Arms.Select(arm => arm.Name)]) with { Divergence = rates };
+}
