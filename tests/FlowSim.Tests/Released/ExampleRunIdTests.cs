@@ -9,7 +9,7 @@ public sealed class ExampleRunIdTests
     private static readonly string[] Archives =
     [
         "0ba6110b-studies", "9239569f-studies", "b8afbf61-studies", "6b98e738-studies", "7333f496-studies",
-        "43dab50f-studies",
+        "43dab50f-studies", "d2d7f817-studies",
     ];
 
     private Release[] releases = [];
@@ -24,8 +24,8 @@ public sealed class ExampleRunIdTests
     }
 
     [Test]
-    public void Every_example_is_found() =>
-        Assert.That(Archives.Select(archive => ExamplesIn(archive).Length), Is.EqualTo([69, 81, 82, 82, 82, 82]));
+    public void Every_example_is_found() => Assert.That(
+        Archives.Select(archive => ExamplesIn(archive).Length), Is.EqualTo([69, 81, 82, 82, 82, 82, 82]));
 
     /// <remarks>Planning can be slow, so releases that have the same text share one plan.</remarks>
     [TestCaseSource(nameof(Examples))]
@@ -56,6 +56,7 @@ public sealed class ExampleRunIdTests
     {
         using ZipArchive zip = ZipFile.OpenRead(Release.ArchiveOf(archive));
         return [.. zip.Entries.Select(entry => entry.FullName)
+            .Where(name => name.StartsWith("plans/", StringComparison.Ordinal))
             .Where(name => name.EndsWith(".yaml", StringComparison.Ordinal))];
     }
 }

@@ -1,52 +1,54 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using CsvHelper;
+using Row = System.Collections.Generic.Dictionary<string, string>;
 
 namespace FlowSim.Tests.Released;
 
-/// <summary>Compares a released file with today's. Appending is allowed; moving, changing and removing are not.
-/// </summary>
+/// <summary>Compares a released file with today's, by name. Columns, fields and metrics may be added or move, but no
+/// value may change or go.</summary>
 internal static class Kept
 {
-    /// <summary>The released cells that today's CSV text lacks, or has at another position.</summary>
-    /// <remarks>A table with a row per metric gains rows with each new metric. The build may differ.</remarks>
-    /// <param name="corrected">The prefix of metrics whose numbers may differ.</param>
-    public static IEnumerable<string> CsvChanges(string released, string today, string? corrected = null)
-    {
-        (string[][] then, string[][] now) = (Rows(released), Rows(today));
-        int metric = Array.IndexOf(then[0], "metric");
-        if (metric >= 0)
-        {
-            HashSet<string> known = new(then.Select(row => row[metric]));
-            now = [.. now.Where((row, line) => line == 0 || known.Contains(row.ElementAtOrDefault(metric) ?? ""))];
-        }
+    /// <summary>The columns and fields that tell a row or an element from the others. Those that agree in all of them
+    /// are paired in their order.</summary>
+    private static readonly string[] Keys =
+    [
+        "scenario", "condition", "variant", "set", "seed", "metric", "measure", "period", "stage", "view", "node", "x",
+        "y", "strategy", "case", "criterion", "assumption", "instead", "code",
+    ];
 
-        // The rows of rollout-impact.csv for further measures and periods follow the released ones.
-        if (then[0] is ["scenario", "set", "label", "measure", ..]) now = [.. now.Take(then.Length)];
-        then = WithoutUnjudgedSchedules(then);
-        now = WithoutNewExpiries(then, now);
-        // Before 0.9.0, no recovery from a change or a restart was measured. Such rows come last.
-        while (metric >= 0 && now.Length > then.Length && Recovery.Has(PeriodMetrics.Plain(now[^1][metric])))
-            now = now[..^1];
-        if (now.Length != then.Length) yield return $"{now.Length} rows instead of {then.Length}";
-        for (int line = 0; line < Math.Min(then.Length, now.Length); line++)
-        {
-            for (int column = 0; column < then[line].Length; column++)
-            {
-                (string was, string? cell) = (then[line][column], now[line].ElementAtOrDefault(column));
-                if (line > 0 && then[0][column] is "program") was = Build.Name;
-                if (was is "" && Recovery.Has(then[0][column].Split(' ')[0])) continue;
-                if (corrected is not null && IsNumber(was) && IsNumber(cell)
-                    && (metric >= 0 ? then[line][metric] : then[0][column])
-                    .StartsWith(corrected, StringComparison.Ordinal)) continue;
-                if (was != cell)
-                    yield return $"row {line + 1}, {then[0][column]}: '{cell}' instead of '{was}'";
-            }
-        }
+    /// <summary>The released cells that today's CSV text lacks, and its new rows, except those of new metrics.
+    /// </summary>
+    /// <param name="free">Columns whose cells may differ. They must exist.</param>
+    public static IEnumerable<string> CsvChanges(string released, string today, params string[] free)
+    {
+        (string[] columns, Row[] then) = Table(released);
+        (string[] present, Row[] now) = Table(today);
+        if (columns.Except(present).ToArray() is [_, ..] missing)
+            return missing.Select(column => $"the column {column} is missing");
+
+        string[] keys = [.. Keys.Intersect(columns)];
+        HashSet<string> metrics = [.. then.Select(MetricOf)];
+        Dictionary<string, Row> before = ByKey(then, KeyOf), after = ByKey(now, KeyOf);
+        return
+        [
+            .. before.SelectMany(row => Changes(row.Key, row.Value, after.GetValueOrDefault(row.Key))),
+            .. after.Where(row => !before.ContainsKey(row.Key) && metrics.Contains(MetricOf(row.Value)))
+                .Select(row => $"the row {row.Key} is new"),
+        ];
+
+        string KeyOf(Row row) => string.Join(',', keys.Select(key => row[key]));
+
+        IEnumerable<string> Changes(string key, Row was, Row? row) => row is null
+            ? [$"the row {key} is missing"]
+            : columns.Except(free).Where(column => was[column] != row[column])
+                .Select(column => $"row {key}, {column}: '{row[column]}' instead of '{was[column]}'");
+
+        static string MetricOf(Row row) => row.GetValueOrDefault("metric", "");
     }
 
-    /// <summary>The released values that today's JSON lacks. Objects may gain members, and arrays elements at the end.
-    /// </summary>
+    /// <summary>The released values that today's JSON lacks. Objects may gain members, and arrays elements.</summary>
+    /// <remarks>The <c>claims</c> of an answer are its prose, so they only have to exist.</remarks>
     /// <param name="free">Members of the outer object whose value may differ. They must exist.</param>
     public static IEnumerable<string> JsonChanges(JsonNode? released, JsonNode? today, params string[] free)
     {
@@ -55,17 +57,29 @@ internal static class Kept
         IEnumerable<string> Changes(JsonNode? then, JsonNode? now, string path) => (then, now) switch
         {
             _ when free.Contains(path.TrimStart('.')) => [],
-            (JsonObject was, JsonObject) when IsUnmeasuredRecovery(was) => [],
+            (JsonArray, JsonArray) when path.EndsWith(".claims", StringComparison.Ordinal) => [],
             (JsonObject was, JsonObject of) => was.SelectMany(member => of.ContainsKey(member.Key)
                 ? Changes(member.Value, of[member.Key], $"{path}.{member.Key}")
                 : [$"{path}.{member.Key} is missing"]),
-            (JsonArray was, JsonArray of) when path.EndsWith(".claims", StringComparison.Ordinal) =>
-                KeptClaims.Changes(was, of, path),
-            (JsonArray was, JsonArray all) when WithoutNewFindings(was, all) is var of && of.Length >= was.Count =>
+            (JsonArray was, JsonArray of) when KeysOf(was) is [_, ..] keys => KeyedChanges(was, of, keys, path),
+            (JsonArray was, JsonArray of) when of.Count >= was.Count =>
                 was.SelectMany((element, i) => Changes(element, of[i], $"{path}[{i}]")),
             _ when JsonNode.DeepEquals(then, now) => [],
             _ => [$"{path}: {now?.ToJsonString()} instead of {then?.ToJsonString()}"],
         };
+
+        static string[] KeysOf(JsonArray list) =>
+            [.. Keys.Where(key => list.All(element => (element as JsonObject)?[key] is JsonValue))];
+
+        IEnumerable<string> KeyedChanges(JsonArray was, JsonArray of, string[] keys, string path)
+        {
+            Dictionary<string, JsonNode?> after = ByKey(of, KeyOf);
+            return ByKey(was, KeyOf).SelectMany((element, i) => after.TryGetValue(element.Key, out JsonNode? now)
+                ? Changes(element.Value, now, $"{path}[{i}]")
+                : [$"{path}[{i}], {element.Key}, is missing"]);
+
+            string KeyOf(JsonNode? element) => string.Join(',', keys.Select(key => (element as JsonObject)?[key]));
+        }
     }
 
     /// <summary>Whether one of the <see cref="JsonChanges"/> only rewords the prose of a finding or problem, or
@@ -82,79 +96,6 @@ internal static class Kept
     public static bool IsOfSchedule(string text) =>
         Regex.IsMatch(text, "off-schedule|schedule-drift", RegexOptions.NonBacktracking);
 
-    /// <summary>Before 0.9.0, a run without <c>schedule-drift</c> had a row for <c>off-schedule</c>.</summary>
-    private static string[][] WithoutUnjudgedSchedules(string[][] rows)
-    {
-        (int metric, int seed) = (Array.IndexOf(rows[0], "metric"), Array.IndexOf(rows[0], "seed"));
-        if (metric < 0 || seed < 0) return rows;
-        HashSet<string> judged = [.. rows.Where(row => row[metric] is "schedule-drift").Select(RunOf)];
-        return [.. rows.Where(row => row[metric] is not "off-schedule" || judged.Contains(RunOf(row)))];
-
-        string RunOf(string[] row) => $"{string.Join(',', row[..metric])},{row[seed]}";
-    }
-
-    /// <summary>Before 0.8.0, only runs with load steps had <c>tx-expired</c>. This removes it from the others.
-    /// </summary>
-    private static string[][] WithoutNewExpiries(string[][] then, string[][] now)
-    {
-        const string Expired = "tx-expired";
-        if (Array.IndexOf(then[0], "metric") is >= 0 and var metric)
-        {
-            string[] scenarios = [.. then.Where(row => row[metric] is Expired).Select(row => row[0])];
-            return [.. now.Where(row => row.ElementAtOrDefault(metric) is not Expired || scenarios.Contains(row[0]))];
-        }
-
-        int value = Array.FindIndex(then[0], heading => heading.Split(' ')[0] is Expired);
-        int censored = Array.IndexOf(then[0], "censored");
-        return [.. now.Select((row, line) =>
-            then.ElementAtOrDefault(line)?.ElementAtOrDefault(value) is null or "" ? [.. row.Select(Without)] : row)];
-
-        string Without(string cell, int column)
-        {
-            if (column == censored) return string.Join(' ', cell.Split(' ').Where(name => name is not Expired));
-            return column == value ? "" : cell;
-        }
-    }
-
-    private static bool IsUnmeasuredRecovery(JsonObject released) => released.ContainsKey("estimate")
-        && released["estimate"] is null && Recovery.Has(released["metric"]?.ToString() ?? "");
-
-    /// <summary>Findings are ordered by severity, so those with a code that came after 0.5.0 can stand anywhere.
-    /// </summary>
-    private static JsonNode?[] WithoutNewFindings(JsonArray released, JsonArray today)
-    {
-        (bool has060, bool has070) = (released.Any(IsOf060), released.Any(IsOf070));
-        return [.. today.Where(one => (has060 || !IsOf060(one)) && (has070 || !IsOf070(one)))
-            .Where(one => !IsOf0110(one) || released.Any(IsOf0110))];
-
-        static bool IsOf0110(JsonNode? one) => CodeOf(one) is LossFindings.Code;
-
-        static bool IsOf060(JsonNode? one) => CodeOf(one) is "unsealed-transactions" or "nodes-behind";
-
-        static bool IsOf070(JsonNode? one) =>
-            CodeOf(one) is "no-effect" or "plan-caveat" or "large-operator" or "crash-loop" or "missing-beacon-keys";
-
-        static string? CodeOf(JsonNode? one) => (one as JsonObject)?["code"]?.ToString();
-    }
-
-    /// <summary>Some columns of each row of a CSV text, joined by commas.</summary>
-    public static string[] Cells(string text, params string[] columns)
-    {
-        string[][] rows = Rows(text);
-        int[] places = [.. columns.Select(column => Array.IndexOf(rows[0], column))];
-        return [.. rows.Skip(1).Select(row => string.Join(',', places.Select(place => row[place])))];
-    }
-
-    private static bool IsNumber(string? cell) => double.TryParse(cell, CultureInfo.InvariantCulture, out _);
-
-    private static string[][] Rows(string text)
-    {
-        using CsvParser csv = new(new StringReader(text), CultureInfo.InvariantCulture);
-        List<string[]> rows = [];
-        while (csv.Read()) rows.Add(csv.Record!);
-        return [.. rows];
-    }
-
     /// <summary>The columns and members of a scenario that a correction changed: only one of its nodes can diverge,
     /// but intervals and censoring allowed for all.</summary>
     public static string[] Narrowed(string path) => path.StartsWith("studies/offline", StringComparison.Ordinal)
@@ -163,4 +104,45 @@ internal static class Kept
 
     public static bool IsNarrowed(string path, string change) =>
         Narrowed(path).Any(name => change.Contains($"{name}: "));
+
+    /// <summary>Some columns of each row of a CSV text, joined by commas.</summary>
+    public static string[] Cells(string text, params string[] columns) =>
+        [.. Table(text).Rows.Select(row => string.Join(',', columns.Select(column => row[column])))];
+
+    /// <summary>The columns of a CSV text, without those that were merged into <c>censored</c>.</summary>
+    public static string[] Columns(string text) => Table(text).Columns;
+
+    /// <summary>Numbers the items that share a key.</summary>
+    private static Dictionary<string, T> ByKey<T>(IEnumerable<T> items, Func<T, string> keyOf)
+    {
+        Dictionary<string, int> seen = [];
+        return items.ToDictionary(item =>
+        {
+            string key = keyOf(item);
+            return FormattableString.Invariant($"{key} #{seen[key] = seen.GetValueOrDefault(key) + 1}");
+        });
+    }
+
+    private static (string[] Columns, Row[] Rows) Table(string text)
+    {
+        using CsvParser csv = new(new StringReader(text), CultureInfo.InvariantCulture);
+        csv.Read();
+        string[] columns = csv.Record!;
+        List<Row> rows = [];
+        while (csv.Read()) rows.Add(columns.Zip(csv.Record!).ToDictionary());
+
+        // Only all-runs.csv has both. In other tables, 'censored' is a count.
+        if (!columns.Contains("censored") || !columns.Contains("digest")) return (columns, [.. rows]);
+        foreach (Row row in rows) row["censored"] = CensoredMetrics(row);
+        return ([.. columns.Except(["censored-by-period", "tx-lost-censored"])], [.. rows]);
+    }
+
+    /// <summary>A run's censored metrics, sorted. Before 0.13.0, they were spread over three columns.</summary>
+    private static string CensoredMetrics(Row run)
+    {
+        if (run["censored"] is "") return "";
+        string lost = run.GetValueOrDefault("tx-lost-censored") is "1" ? "tx-lost" : "";
+        return string.Join(' ', $"{run["censored"]} {run.GetValueOrDefault("censored-by-period")} {lost}".Split(' ')
+            .Except(["", "none"]).Order(StringComparer.Ordinal).DefaultIfEmpty("none"));
+    }
 }

@@ -41,6 +41,16 @@ public sealed class Release : IDisposable
     /// <summary>Version 0.11.0.</summary>
     public static readonly string Thirteenth = "43dab50f";
 
+    /// <summary>Version 0.12.0.</summary>
+    public static readonly string Fourteenth = "d2d7f817";
+
+    /// <summary>Every release, the oldest first.</summary>
+    public static readonly IReadOnlyList<string> All =
+    [
+        First, Second, Third, Fourth, Fifth, Sixth, Seventh, Eighth, Ninth, Tenth, Eleventh, Twelfth, Thirteenth,
+        Fourteenth,
+    ];
+
     private readonly Written folder = new();
 
     public Release(string commit) => ZipFile.ExtractToDirectory(ArchiveOf(commit), PathOf("."), overwriteFiles: true);

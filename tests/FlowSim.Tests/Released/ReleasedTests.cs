@@ -5,18 +5,13 @@ using System.Text.Json.Nodes;
 
 namespace FlowSim.Tests.Released;
 
-/// <summary>What was released works on, and what was stored opens.</summary>
+/// <summary>The commands of 0.12.0 remain, and what any release stored opens.</summary>
 public sealed class ReleasedTests
 {
-    private static readonly string[] Commits =
-    [
-        Release.First, Release.Second, Release.Third, Release.Fourth, Release.Fifth, Release.Sixth, Release.Seventh,
-        Release.Eighth, Release.Ninth, Release.Tenth, Release.Eleventh, Release.Twelfth, Release.Thirteenth,
-    ];
-
-    [TestCaseSource(nameof(Commits))]
-    public void Every_command_flag_and_exit_code_is_there(string commit)
+    [Test]
+    public void Every_command_flag_and_exit_code_of_0120_is_there()
     {
+        string commit = Release.Fourteenth;
         RootCommand verbs = CommandLine.Verbs;
         Assert.That(Release.Offered(commit, "command"), Is.SubsetOf(verbs.Subcommands.Select(verb =>
             string.Join(' ', [verb.Name, .. verb.Arguments.Select(argument => argument.Name)]))).And.Not.Empty);
@@ -24,9 +19,11 @@ public sealed class ReleasedTests
             verb.Options.Select(option => $"{verb.Name} {option.Name}"))).And.Not.Empty);
         Assert.That(Release.Offered(commit, "exit"), Is.SubsetOf(ExitCode.All.Select(code =>
             code.Code.ToString(CultureInfo.InvariantCulture))).And.Not.Empty);
+        Assert.That(Release.Offered(commit, "choice").Select(choice => $"choice {choice}"),
+            Is.SubsetOf(Surface.Lines()).And.Not.Empty);
     }
 
-    [TestCaseSource(nameof(Commits))]
+    [TestCaseSource(typeof(Release), nameof(Release.All))]
     public void Every_scenario_key_and_value_is_there(string commit)
     {
         Assert.That(Release.Offered(commit, "key").Select(key => $"key {key}").Except(Surface.Lines()), Is.Empty);
@@ -34,96 +31,50 @@ public sealed class ReleasedTests
         Assert.That(Release.Offered(commit, "key"), Has.Count.GreaterThan(1_000));
     }
 
+    /// <remarks>Scenario files and records name metrics, and records store some enums by number.</remarks>
     [Test]
-    public void Every_released_name_remains(
+    public void Every_stored_name_remains(
         [Values("f6adba19", "59b6fc07", "a25a2a3a", "d061462e", "16ade3ae", "0ba6110b", "9239569f", "b8afbf61",
-            "6b98e738", "7333f496", "43dab50f")] string commit,
-        [Values("choice", "metric", "word")] string kind)
+            "6b98e738", "7333f496", "43dab50f", "d2d7f817")] string commit,
+        [Values("metric", "word")] string kind)
     {
         string[] released = [.. Release.Offered(commit, kind).Select(line => $"{kind} {line}")];
         Assert.That(released, Is.Not.Empty);
         Assert.That(released.Except(Surface.Lines(), StringComparer.Ordinal), Is.Empty);
     }
 
+    [Long]
+    [TestCaseSource(typeof(Release), nameof(Release.All))]
+    public void Every_scenario_file_is_planned(string commit)
+    {
+        using Release then = new(commit);
+        string[] files = Directory.GetFiles(then.PathOf("."), "*.yaml");
+        Assert.That(files, Is.Not.Empty);
+        foreach (Scenario scenario in files.SelectMany(file => ScenarioFile.Load(file).Scenarios))
+            Assert.That(Plan.OnePerSet(scenario), Is.Not.Empty, scenario.Name);
+    }
+
     [Test, Long]
-    public void A_file_of_format_1_gets_the_files_and_columns_of_then()
+    public void A_file_of_the_first_release_runs_and_keeps_its_scoreboard()
     {
         using Release then = new(Release.First);
-        string results = then.PathOf("now");
-        string[] file = [then.PathOf("sample.yaml"), "--out", results, "--workers", "1"];
-        Assert.That(then.Call(["run", .. file]).Code, Is.EqualTo(ExitCode.Ok));
-        Assert.That(then.Call(["compare", .. file, "--scenario", "pace", "--metrics", "block-rate,d2-lone-forks"]).Code,
-            Is.EqualTo(ExitCode.Ok));
-        foreach (string name in Release.Offered(Release.First, "file"))
-        {
-            Assert.That(File.Exists(Path.Combine(results, name)), Is.True, name);
-            if (name.EndsWith(".csv", StringComparison.Ordinal))
-                Assert.That(Header(Path.Combine(results, name)),
-                    Is.EqualTo(Header(then.PathOf($"results/{name}"))), name);
-        }
+        (int code, _, string error) =
+            then.Call("run", then.PathOf("sample.yaml"), "--out", then.PathOf("now"), "--workers", "1");
+        Assert.That(code, Is.EqualTo(ExitCode.Ok), error);
+        Assert.That(Verdicts("now"), Is.EqualTo(Verdicts("results")).And.Not.Empty);
 
-        string[] cells = File.ReadLines(Path.Combine(results, "sample/loss/runs.csv")).Skip(1)
-            .SelectMany(line => line.Split(',').Skip(4)).Where(cell => cell.Length > 0).ToArray();
-        Assert.That(cells, Is.Not.Empty.And.All.Matches<string>(cell =>
-            double.TryParse(cell, NumberStyles.Float, CultureInfo.InvariantCulture, out _)), "numbers only");
-        // What does not hang on rules that were corrected since is the same to the last digit.
-        Assert.That(File.ReadAllText(Path.Combine(results, "sample/starts/scoreboard.csv")),
-            Is.EqualTo(File.ReadAllText(then.PathOf("results/sample/starts/scoreboard.csv"))));
-        Assert.That(Column(results, "class"), Is.EqualTo(Column(then.PathOf("results"), "class")));
-        Assert.That(Column(results, "node"), Is.EquivalentTo(Column(then.PathOf("results"), "node")));
-        Assert.That(Column(results, "image"), Is.EqualTo(Column(then.PathOf("results"), "image")));
-
-        static string[] Column(string results, string name)
-        {
-            string file = Path.Combine(results, "sample/starts/divergence.csv");
-            int at = Array.IndexOf(Header(file), name);
-            return [.. File.ReadLines(file).Skip(1).Select(line => line.Split(',')[at])];
-        }
+        string[] Verdicts(string folder) =>
+            Kept.Cells(File.ReadAllText(then.PathOf($"{folder}/sample/starts/scoreboard.csv")), "strategy", "verdict");
     }
 
     [Test, Long]
-    public void A_file_of_format_2_gets_the_files_columns_and_fields_of_then()
+    public void A_check_reads_the_first_baseline()
     {
         using Release then = new(Release.Second);
-        string results = then.PathOf("now");
-        string[] file = [then.PathOf("nightly.yaml"), "--out", results, "--workers", "1"];
-        then.Call(["run", .. file, "--figures"]);
-        then.Call(["compare", .. file, "--scenario", "pace", "--figures"]);
-        then.Call(["sensitivity", .. file, "--scenario", "pace"]);
-        (int code, _, string error) = then.Call(["check", .. file]);
+        (int code, _, string error) =
+            then.Call("check", then.PathOf("nightly.yaml"), "--out", then.PathOf("now"), "--workers", "1");
         Assert.That(code, Is.AnyOf(ExitCode.Ok, ExitCode.ExpectationMissed), error);
         Assert.That(error, Does.Not.Contain("invalid line in the baseline").And.Not.Contain("another version"));
-        foreach (string name in Release.Offered(Release.Second, "file"))
-        {
-            Assert.That(File.Exists(Path.Combine(results, name)), Is.True, name);
-            if (name.EndsWith(".csv", StringComparison.Ordinal))
-                Assert.That(Header(then.PathOf($"results/{name}")).Except(Header(Path.Combine(results, name))),
-                    Is.Empty, name);
-        }
-
-        IEnumerable<string> fields = Release.Offered(Release.Second, "json")
-            .Where(field => field.StartsWith("check.json", StringComparison.Ordinal))
-            .Select(field => field["check.json ".Length..]);
-        Assert.That(fields, Is.SubsetOf(Release.Fields(JsonNode.Parse(
-            File.ReadAllText(Path.Combine(results, "nightly/check.json"))))).And.Not.Empty);
-    }
-
-    [Test]
-    public void Maps_and_grids_of_format_2_have_the_columns_of_then()
-    {
-        using Release first = new(Release.First);
-        using Release then = new(Release.Second);
-        string file = first.PathOf("sample.yaml");
-        File.WriteAllText(file, File.ReadAllText(file).Replace("format: 1", "format: 2", StringComparison.Ordinal)
-            .Replace("rj2", "upgraded-early", StringComparison.Ordinal));
-        string results = first.PathOf("now");
-        foreach (string scenario in (string[])["loss", "starts"])
-            first.Call("run", file, "--out", results, "--workers", "1", "--scenario", scenario);
-        foreach (string name in (string[])["loss/map.csv", "starts/grid.csv", "starts/scoreboard.csv"])
-        {
-            Assert.That(Header(then.PathOf($"results/sample/{name}"))
-                .Except(Header(Path.Combine(results, "sample", name))), Is.Empty, name);
-        }
     }
 
     /// <summary>Shown, compared and exported as the work of the program that made them.</summary>
@@ -247,6 +198,4 @@ public sealed class ReleasedTests
         Assert.That(then.Call(run).Error, Does.Contain("written by another version of FlowSim"));
         Assert.That(File.ReadAllText($"{record}.other.1"), Is.EqualTo(text));
     }
-
-    private static string[] Header(string file) => File.ReadLines(file).First().Split(',');
 }

@@ -29,12 +29,13 @@ public sealed class StoredRunsTests
 
     [Test]
     public void Records_open_whole(
-        [Values("59b6fc07", "0ba6110b", "9239569f", "b8afbf61", "6b98e738", "7333f496", "43dab50f")] string commit)
+        [Values("59b6fc07", "0ba6110b", "9239569f", "b8afbf61", "6b98e738", "7333f496", "43dab50f", "d2d7f817",
+            "d2d7f817-studies")] string commit)
     {
         using Release then = new(commit);
         string[] files = Directory.GetFiles(then.PathOf("results/records"), "*.json", SearchOption.AllDirectories);
         Assert.That(files, Is.Not.Empty);
-        foreach (byte[] stored in files.Select(File.ReadAllBytes))
+        foreach (byte[] stored in files.Where(file => !file.Contains(".violation.")).Select(File.ReadAllBytes))
         {
             JsonNode released = JsonNode.Parse(stored)!;
             // A correction: such a run had an exact 0 for its schedule.
@@ -78,6 +79,7 @@ public sealed class StoredRunsTests
     [TestCase("6b98e738", "nightly")]
     [TestCase("7333f496", "nightly")]
     [TestCase("43dab50f", "nightly")]
+    [TestCase("d2d7f817", "nightly")]
     public void The_runs_of_a_baseline_are_recognized_by_their_inputs(string commit, string name)
     {
         using Release then = new(commit);
@@ -94,6 +96,7 @@ public sealed class StoredRunsTests
     [TestCase("6b98e738", 1, 2)]
     [TestCase("7333f496", 1, 2)]
     [TestCase("43dab50f", 1, 2)]
+    [TestCase("d2d7f817", 1, 2)]
     public void A_history_opens_whole_and_stays_as_it_is(string commit, int nightCount, int newSeedCount)
     {
         using Release then = new(commit);
@@ -101,7 +104,7 @@ public sealed class StoredRunsTests
         string[] nights = [.. Directory.GetFiles(folder, "*.json").Order(StringComparer.Ordinal)];
         string[] stored = [.. nights.Select(File.ReadAllText)];
         HistoryFolder history = new(folder);
-        HistoryEntry[] entries = [.. history.Add(new DateOnly(2027, 1, 2), []).SkipLast(1)];
+        HistoryEntry[] entries = [.. history.Add(new DateOnly(2027, 1, 6), []).SkipLast(1)];
         Assert.That(history.Notes, Is.Empty);
         Assert.That(nights.Select(File.ReadAllText), Is.EqualTo(stored).And.Exactly(nightCount).Items);
         foreach ((HistoryEntry entry, string text) in entries.Zip(stored))

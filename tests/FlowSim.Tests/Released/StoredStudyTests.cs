@@ -320,7 +320,7 @@ public sealed class StoredStudyTests
     /// <summary>Compares the released columns of a table, except those that name the file and the build.</summary>
     private static void AssertSame(string released, string now, string table, params string[] except)
     {
-        string[] columns = [.. File.ReadLines(Path.Combine(released, table)).First().Split(',')
+        string[] columns = [.. Kept.Columns(File.ReadAllText(Path.Combine(released, table)))
             .Except([.. Origin, .. except]).Where(IsKept)];
         // A table with a row per metric gains rows with each new metric.
         string[] added = !columns.Contains("metric") ? []
