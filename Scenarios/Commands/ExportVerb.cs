@@ -75,19 +75,20 @@ internal static class ExportVerb
             string? build = parsed.GetValue(program);
             if (build is not null && wanted is not Parquet)
                 throw new ScenarioException($"--program works only with {Parquet}; {wanted} simulates the runs again");
-            string target = parsed.GetValue(to) ?? (build is null ? name : $"{name}-{build}") + ending;
-            if (wanted is not Parquet)
-            {
-                NewFile.EnsureWritable(to.Name, target);
-                RefuseEnding(to.Name, target, ending);
-            }
-
+            string target = parsed.GetValue(to)
+                ?? NewFile.ReserveDefault((build is null ? name : $"{name}-{build}") + ending);
             SimDuration pause = EveryOf(parsed.GetValue(every));
             DateTime begin = Clock.Read(at.Name, parsed.GetValue(at)) ?? SomeDay;
             string results = parsed.GetRequiredValue(making.Results);
             ExportCommand Load() => new(
                 new RunOptions(scenarios, which.Of(parsed), results, 1, false, true), target, output, error);
             ExportCommand command = build is null ? Load() : StoredReading.Of(build, Load);
+            if (wanted is not Parquet)
+            {
+                NewFile.EnsureWritable(to.Name, target);
+                RefuseEnding(to.Name, target, ending);
+            }
+
             return Interruption.Guard(error, cancel => wanted switch
             {
                 Parquet when build is not null => command.Parquet(

@@ -47,13 +47,14 @@ internal static class SchemaVerb
         if (Array.IndexOf(bytes, (byte)0) >= 0)
             throw new ScenarioException($"--for: {scenario} is not UTF-8; save it as UTF-8 first");
         string schema = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(scenario))!, Name);
+        NewFile.Reserve([schema], option: null);
         NewFile.ReplaceText(schema, JsonSchema.Text());
         string text = Encoding.UTF8.GetString(bytes);
         if (!text.Contains(Mark))
         {
             string end = text.Contains("\r\n") ? "\r\n" : "\n";
             int begin = bytes.AsSpan().StartsWith(ByteOrderMark) ? ByteOrderMark.Length : 0;
-            NewFile.Replace(scenario, stream => stream.Write(
+            NewFile.Overwrite(scenario, stream => stream.Write(
                 [.. bytes[..begin], .. Encoding.UTF8.GetBytes($"{Mark}{Name}{end}"), .. bytes[begin..]]));
         }
 

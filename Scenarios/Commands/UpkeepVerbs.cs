@@ -1,4 +1,5 @@
 using System.CommandLine;
+using FlowSim.Scenarios.Records;
 using FlowSim.Scenarios.Upkeep;
 
 namespace FlowSim.Scenarios.Commands;
@@ -63,7 +64,7 @@ internal static class UpkeepVerbs
         {
             string scenario = parsed.GetRequiredValue(file);
             return new PackCommand(scenario, parsed.GetRequiredValue(results), output, error).Run(
-                parsed.GetValue(zip) ?? $"{Path.GetFileNameWithoutExtension(scenario)}.zip");
+                parsed.GetValue(zip) ?? NewFile.ReserveDefault($"{Path.GetFileNameWithoutExtension(scenario)}.zip"));
         });
         return verb;
     }

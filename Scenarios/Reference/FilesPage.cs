@@ -4,6 +4,7 @@ using System.Reflection;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Checking;
+using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Reference;
 
@@ -23,6 +24,17 @@ internal static class FilesPage
             [`not-stored`](../compatibility.md#open-an-earlier-releases-results). See also
             [Use the data](../read-results.md#use-the-data).
             """);
+        page.Heading("The files of a scenario");
+        page.Line("In `results/FILE/SCENARIO/`, a command writes those of its files that apply to the study, and "
+            + "removes the others. [It replaces or removes only what FlowSim wrote](reports.md#your-own-files).");
+        page.Table(["command", "its files"],
+        [
+            .. from command in (ReportingCommands[])[ReportingCommands.Run, ReportingCommands.Compare,
+                   ReportingCommands.Sensitivity, ReportingCommands.Robustness]
+               let names = ReportFiles.NamesOf(command).Where(name => Path.GetExtension(name) is not ".svg")
+               select (string[])[$"`{command.ToString().ToLowerInvariant()}`", $"`{string.Join("`, `", names)}`"],
+        ]);
+        page.Line("Each PNG file comes with an SVG file.");
         SharedRows shared = new(page, "Shared columns", fewestUses: 5);
         shared.Section("column or field", "These mean the same in every table that links here.");
         Write(AllRunsCsv.File, """

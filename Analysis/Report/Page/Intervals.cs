@@ -8,8 +8,6 @@ namespace FlowSim.Analysis.Report.Page;
 internal sealed record Intervals(string Name, string Title, IReadOnlyList<Series> Series, IReadOnlyList<Facet> Facets)
     : Panel
 {
-    public static Intervals Empty { get; } = new("", "Nothing was measured.", [], []);
-
     /// <summary>The subplots. Only the first row of a set and condition keeps its problems.</summary>
     public IReadOnlyList<Facet> Facets { get; init; } = WithProblemsOnce(Facets);
 

@@ -65,13 +65,15 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, ReportKind Report,
         }
     }
 
-    public string ReportFile => $"{Report.ToString().ToLowerInvariant()}.md";
+    public string ReportFile => FileOf(Report);
 
     /// <summary>Whether the outcome's runs come from several model variants.</summary>
     public bool IsOfVariants => Report is ReportKind.Sensitivity or ReportKind.Robustness;
 
     public bool HasRunsFile =>
         Runs.Count > 0 && !IsOfVariants && (Report is not ReportKind.Compare || Result.Arms.Count > 0);
+
+    public static string FileOf(ReportKind report) => $"{report.ToString().ToLowerInvariant()}.md";
 }
 
 /// <summary>Writes outcomes in one format.</summary>

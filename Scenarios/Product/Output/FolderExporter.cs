@@ -19,7 +19,7 @@ internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, T
 
     public void Export(ScenarioOutcome outcome)
     {
-        Last = folder.Write(options.File, outcome, ReportFiles.All);
+        Last = folder.Write(options.File, outcome);
         options.OnResult?.Invoke(outcome.WithAnswer());
         // Print nothing without runs, or for a tune search, which prints the user's report folder itself.
         if (outcome.Runs.Count == 0 || outcome.Result.Kind is StudyKind.Tune) return;

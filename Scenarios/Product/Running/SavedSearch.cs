@@ -34,6 +34,19 @@ internal sealed record SavedSearch(
     /// <summary>The runs of the proposed sets and the scenario's original sets.</summary>
     public IReadOnlyList<PlannedRun> Runs => field ??= Plan.Of(Proposals);
 
+    /// <summary>The name of the scenario file with a search's proposals.</summary>
+    public static string ProposalsOf(Scenario scenario) => $"{scenario.Name}-proposals.yaml";
+
+    private static string FileOf(Scenario scenario) => $"{scenario.Name}-search.txt";
+
+    /// <summary>Reserves the files of a search, and the reports on its proposals.</summary>
+    public static void Reserve(ResultsFolder folder, string scenarioFile, Scenario scenario)
+    {
+        string[] reports = [.. ResultsFolder.FilesIn([scenario], ReportFiles.NamesOf(ReportingCommands.Run))];
+        folder.Reserve(scenarioFile, [ProposalsOf(scenario), FileOf(scenario), .. reports]);
+        folder.Reserve(System.IO.Path.Combine(folder.FolderOf(scenarioFile), ProposalsOf(scenario)), reports);
+    }
+
     /// <summary>Performs a search and, if it finishes, saves which runs it used.</summary>
     /// <param name="file">The user's file.</param>
     /// <param name="error">Receives write errors.</param>
@@ -58,7 +71,7 @@ internal sealed record SavedSearch(
         string? key = PageBlock.In(File.Exists(page) ? File.ReadAllText(page) : "")
             .FirstOrDefault(block => block.Scenario == scenario.Name)?.Key;
         string[] lines = [Head(file, scenario), key ?? "-", .. ids.Order(StringComparer.Ordinal)];
-        folder.Write(options.File, $"{scenario.Name}-search.txt",
+        folder.Write(options.File, FileOf(scenario),
             stream => stream.Write(Encoding.ASCII.GetBytes(string.Join('\n', lines) + "\n")));
         return folder.HasFailed ? ExitCode.InputOutputFailure : code;
     }
@@ -74,14 +87,14 @@ internal sealed record SavedSearch(
     public static SavedSearch? Find(string results, ScenarioFile file, Scenario scenario)
     {
         if (scenario.Tune is null || ResultsFolder.Find(results, file.Name) is not { } folder) return null;
-        string path = System.IO.Path.Combine(folder, $"{scenario.Name}-search.txt");
+        string path = System.IO.Path.Combine(folder, FileOf(scenario));
         if (!File.Exists(path) || File.ReadAllLines(path) is not [var head, var key, .. var ids]
             || head != Head(file, scenario)
             || !ids.All(id => id.Length == 64 && id.All(char.IsAsciiHexDigitLower))) return null;
         try
         {
             return new SavedSearch(scenario.Name, path, key, ids,
-                ScenarioFile.Load(System.IO.Path.Combine(folder, $"{scenario.Name}-proposals.yaml")));
+                ScenarioFile.Load(System.IO.Path.Combine(folder, ProposalsOf(scenario))));
         }
         catch (ScenarioException)
         {

@@ -32,6 +32,7 @@ internal sealed class CandidateModels(
     /// </summary>
     private const int Views = Warmup + Length + 20;
 
+    private const string Heading = "# 'flowsim fit' overwrites this file. Copy it before you edit it.";
     private const string Assumed = "as-assumed";
     private const string Varied = "other-parameters";
     private const string Set = "measured";
@@ -101,7 +102,7 @@ internal sealed class CandidateModels(
     /// <returns>Null and one of <see cref="ExitCode"/> if runs are missing.</returns>
     public (Candidate? Runs, int Code) Check(YamlMapping profile, bool needsRuns, CancellationToken cancel)
     {
-        string path = Path.ChangeExtension(options.File, null) + "-check.yaml";
+        string path = CheckOf(options.File);
         ScenarioFile file = Written(path, WithoutBeside(profile), (Assumed, [(Set, Yaml.Mapping())]));
         (Dictionary<(string, string), Candidate> made, int code) =
             Make(file, options with { File = path }, [Assumed], needsRuns, cancel);
@@ -131,15 +132,21 @@ internal sealed class CandidateModels(
         return (made, batch.Finish());
     }
 
+    /// <summary>The scenario files and profiles that a fit writes.</summary>
+    public static string[] FilesOf(string file) => [file, ProfileOf(file), CheckOf(file), ProfileOf(CheckOf(file))];
+
+    private static string CheckOf(string file) => Path.ChangeExtension(file, null) + "-check.yaml";
+
+    private static string ProfileOf(string file) => Path.ChangeExtension(file, null) + "-profile.yaml";
+
     /// <summary>Writes and loads a scenario file with its profile. Scenarios without sets are left out.</summary>
     private ScenarioFile Written(string path, YamlMapping profile,
         params (string Name, (string Name, YamlMapping Parameters)[] Sets)[] scenarios)
     {
-        string profilePath = Path.ChangeExtension(path, null) + "-profile.yaml";
+        string profilePath = ProfileOf(path);
         long seconds = Math.Max(1, (long)Math.Round(Views * measured.ViewSeconds));
-        NewFile.ReplaceText(profilePath, BlockText.Of(profile));
-        StringBuilder text = new("# 'flowsim fit' overwrites this file. Copy it before you edit it; 'flowsim run' "
-            + "runs it.\nformat: 2\nscenarios:\n");
+        NewFile.ReplaceText(profilePath, $"{Heading}\n{BlockText.Of(profile)}");
+        StringBuilder text = new($"{Heading.TrimEnd('.')}; 'flowsim run' runs it.\nformat: 2\nscenarios:\n");
         foreach ((string name, (string Name, YamlMapping Parameters)[] sets) in scenarios)
         {
             if (sets.Length == 0) continue;

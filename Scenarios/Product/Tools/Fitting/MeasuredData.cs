@@ -111,10 +111,13 @@ internal sealed class MeasuredData
         if (!pings.IsEmpty) Use.Ignore(IgnoredAs.NotNeeded, "pings", "all pings: only 'flowsim fit' uses them");
     }
 
-    private static Stream Open(string path) =>
-        Directory.Exists(path) ? throw new ScenarioException($"'{path}' is a directory; a file is needed")
-        : File.Exists(path) ? File.OpenRead(path)
-        : throw new ScenarioException($"there is no file '{path}'");
+    private static FileStream Open(string path)
+    {
+        if (Directory.Exists(path)) throw new ScenarioException($"'{path}' is a directory; a file is needed");
+        if (!File.Exists(path)) throw new ScenarioException($"there is no file '{path}'");
+        InputPaths.Add(path);
+        return File.OpenRead(path);
+    }
 
     private void Read(DataFile file)
     {

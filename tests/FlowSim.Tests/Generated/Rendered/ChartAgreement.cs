@@ -55,7 +55,7 @@ internal sealed record ChartAgreement(string Name, ExportedFigure Figure, JsonEl
         bool isBySet = Name is "divergence" && Figure.Has("Divergence by set");
         if (isBySet && Charts.All(one => one.Text("name") is "Divergence"))
             return IsAmongValues() ? [] : ["the report's values lack its rows"];
-        if (Charts is []) return Figure.Has(Intervals.Empty.Title) ? [] : ["the report has no such chart"];
+        if (Charts is []) return ["the report has no such chart"];
         IEnumerable<string> texts = [Page.Text("question")!, "nodes", "seed", .. Charts.SelectMany(TextsOf)];
         return texts.Where(text => !Figure.Has(text)).Select(text => $"lacks '{text}'").Concat(MisplacedMarks());
     }

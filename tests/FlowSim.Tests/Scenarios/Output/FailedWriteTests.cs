@@ -53,6 +53,11 @@ public sealed class FailedWriteTests
     private static IEnumerable<TestCaseData> Cases =>
         Writers.Select(one => new TestCaseData(one.Before, one.Command, one.Code));
 
+    /// <summary>A file that <c>--to</c> names may be replaced, and <c>new</c> replaces nothing.</summary>
+    private static IEnumerable<TestCaseData> Repeatable => Writers
+        .Where(writer => !writer.Command.Contains("--to @s.") && !writer.Command.Contains("@mine"))
+        .Select(writer => new TestCaseData(writer.Before, writer.Command));
+
     [TestCaseSource(nameof(Cases))]
     [Long]
     public void Each_output_that_is_blocked_fails_the_command(string? before, string command, int code)
@@ -74,6 +79,35 @@ public sealed class FailedWriteTests
             Assert.That((blocked, error.Length > 0), Is.EqualTo((code, true)), $"{path}: {error}");
             if (output.StartsWith('{')) Assert.That((string?)JsonNode.Parse(output)!["status"], Is.Not.EqualTo("ok"));
             Directory.Delete(path);
+        }
+    }
+
+    [TestCaseSource(nameof(Repeatable))]
+    [Long]
+    public void A_command_replaces_its_own_outputs_and_refuses_a_users_file_in_their_place(
+        string? before, string command)
+    {
+        using Written files = Inputs();
+        if (before is not null) Run(files, before);
+        string[] inputs = FilesIn(files);
+        Run(files, command);
+        (int again, _, string said) = Run(files, command);
+        Assert.That(again, Is.EqualTo(ExitCode.Ok), said);
+        string records = Path.Combine(files.Root, "results", RecordStore.Name);
+        string[] outputs = [.. FilesIn(files).Except(inputs)
+            .Where(path => !path.StartsWith(records, StringComparison.Ordinal) && !Signatures.IsStored(path))];
+        Assert.That(outputs, Is.Not.Empty);
+        bool simulates = command.Contains(Out);
+        if (simulates && Directory.Exists(records)) Directory.Delete(records, recursive: true);
+        foreach (string path in outputs)
+        {
+            byte[] own = File.Exists(path) ? File.ReadAllBytes(path) : [];
+            File.WriteAllText(path, "my data\n");
+            (int code, _, string error) = Run(files, command);
+            Assert.That((code, File.ReadAllText(path)), Is.EqualTo((ExitCode.BadInput, "my data\n")), path);
+            Assert.That(error, Does.Contain(Path.GetFileName(path)));
+            Assert.That(simulates && Directory.Exists(records), Is.False, $"{path} was refused after simulating");
+            File.WriteAllBytes(path, own);
         }
     }
 

@@ -56,23 +56,10 @@ public sealed class WrittenFileTests
     public void A_full_disk_replaces_none_of_several_files()
     {
         using Written folder = new();
-        folder.With("a", "old").With("b", "old");
-        Assert.Throws<IOException>(() => NewFile.ReplaceAll((folder.PathOf("a"), stream => stream.WriteByte(1)),
-            (folder.PathOf("b"), _ => throw new IOException("No space left on device"))));
-        Assert.That(Directory.GetFiles(folder.Root).Select(File.ReadAllText), Is.EqualTo(["old", "old"]));
-    }
-
-    [TestCase("h.csv")]
-    [TestCase("h.json")]
-    public void Replay_keeps_headers_that_it_did_not_write(string name)
-    {
-        using Tiny tiny = new();
-        string path = tiny.PathOf(name);
-        const string Real = "height,timestamp\n90000000,2026-03-01T00:00:00Z\n";
-        File.WriteAllText(path, Real);
-        for (int i = 0; i < 2; i++)
-            Assert.That(tiny.Call("replay", "--set", "base", "--seed", "1", "--headers", path).Code, Is.Zero);
-        Assert.That(Directory.GetFiles(tiny.PathOf("."), "*.bak").Select(File.ReadAllText), Is.EqualTo([Real]));
-        Assert.That(File.ReadAllText(path), Is.Not.EqualTo(Real));
+        const string Old = "flowsim-search/1";
+        folder.With("a.txt", Old).With("b.txt", Old);
+        Assert.Throws<IOException>(() => NewFile.ReplaceAll((folder.PathOf("a.txt"), stream => stream.WriteByte(1)),
+            (folder.PathOf("b.txt"), _ => throw new IOException("No space left on device"))));
+        Assert.That(Directory.GetFiles(folder.Root).Select(File.ReadAllText), Is.EqualTo([Old, Old]));
     }
 }

@@ -98,12 +98,13 @@ public sealed class ResultsFolderTests
             gone = process.Id;
         }
 
+        string live = $"x.json.tmp.{Environment.ProcessId}.{Guid.Empty:N}";
         string[] places = [tiny.Results, Path.Combine(tiny.Results, "records", "ab"), tiny.Derived];
         foreach (string place in places)
         {
             Directory.CreateDirectory(place);
-            File.WriteAllText(Path.Combine(place, $"x.json.tmp.{gone}.0"), "");
-            File.WriteAllText(Path.Combine(place, $"x.json.tmp.{Environment.ProcessId}.0"), "");
+            File.WriteAllText(Path.Combine(place, $"x.json.tmp.{gone}.{Guid.Empty:N}"), "");
+            File.WriteAllText(Path.Combine(place, live), "");
             File.WriteAllText(Path.Combine(place, "my.tmp.notes"), "");
         }
 
@@ -111,7 +112,7 @@ public sealed class ResultsFolderTests
         foreach (string place in places)
         {
             Assert.That(Directory.GetFiles(place, "*.tmp.*").Select(Path.GetFileName),
-                Is.EquivalentTo(["my.tmp.notes", $"x.json.tmp.{Environment.ProcessId}.0"]));
+                Is.EquivalentTo(["my.tmp.notes", live]));
         }
     }
 

@@ -61,15 +61,13 @@ public sealed class CompareCommandTests
     }
 
     [Test]
-    public void A_later_run_deletes_a_comparison_only_if_the_scenario_changed()
+    public void A_later_run_leaves_a_comparison_alone()
     {
         using Tiny tiny = new();
         tiny.Call("compare", "--baseline", "slow", "--workers", "1");
-        tiny.Run();
-        Assert.That(tiny.DerivedFiles().Keys, Is.SupersetOf((string[])["compare.md", "compare.csv"]));
         File.WriteAllText(tiny.Scenario, Tiny.Text.Replace("timeout: 3s", "timeout: 2s", StringComparison.Ordinal));
         tiny.Run();
-        Assert.That(tiny.DerivedFiles().Keys, Has.None.StartWith("compare."));
+        Assert.That(tiny.DerivedFiles().Keys, Is.SupersetOf((string[])["compare.md", "compare.csv"]));
     }
 
     [Test]

@@ -1,0 +1,48 @@
+using System.Collections.Concurrent;
+using System.Threading;
+
+namespace FlowSim.Scenarios.Reading;
+
+/// <summary>The files that the current command reads, on any of its threads, so that it overwrites none of them.
+/// </summary>
+/// <remarks>A file's first use decides: one that the command writes and then reads back is no input.</remarks>
+internal static class InputPaths
+{
+    /// <summary>Ends a cycle of symbolic links, as Linux does.</summary>
+    private const int MostLinks = 40;
+
+    /// <summary>Whether a file is an input, by its real path.</summary>
+    private static readonly AsyncLocal<ConcurrentDictionary<string, bool>?> IsInput = new();
+
+    /// <summary>Runs a command, and returns its exit code.</summary>
+    public static int During(Func<int> command)
+    {
+        ConcurrentDictionary<string, bool>? outer = IsInput.Value;
+        IsInput.Value = new ConcurrentDictionary<string, bool>(FileNames.Comparer);
+        try
+        {
+            return command();
+        }
+        finally
+        {
+            IsInput.Value = outer;
+        }
+    }
+
+    public static void Add(string path) => IsInput.Value?.TryAdd(Resolve(path, MostLinks), true);
+
+    /// <summary>Declares an output; false if the command has read that file.</summary>
+    public static bool TryExclude(string path) => IsInput.Value?.GetOrAdd(Resolve(path, MostLinks), false) is not true;
+
+    /// <summary>The full path without symbolic links, which is the same for every spelling.</summary>
+    private static string Resolve(string path, int linksLeft)
+    {
+        string full = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
+        if (Path.GetDirectoryName(full) is not { } parent) return full;
+        string folder = Resolve(parent, linksLeft);
+        string file = Path.Combine(folder, Path.GetFileName(full));
+        return linksLeft > 0 && new FileInfo(file).LinkTarget is { } target
+            ? Resolve(Path.Combine(folder, target), linksLeft - 1)
+            : file;
+    }
+}
