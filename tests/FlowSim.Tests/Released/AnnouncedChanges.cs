@@ -2,15 +2,32 @@ using System.Text.RegularExpressions;
 
 namespace FlowSim.Tests.Released;
 
-/// <summary>How the output of the commands of 0.12.0 differs today. The changelog has an upgrade step for each entry.
+/// <summary>How today's output differs from that of 0.12.0. The changelog has an upgrade step for each entry.
 /// </summary>
-/// <remarks><see cref="Kept"/> itself allows for the order of columns, and for the single column <c>censored</c>.
-/// </remarks>
+/// <remarks>The comparisons themselves allow for the order of columns and rows, the single column <c>censored</c>, and
+/// other values of a claim's <c>topic</c>.</remarks>
 internal static class AnnouncedChanges
 {
+    /// <summary>The columns that follow from the adjustment of p-values, which now has one family.</summary>
+    public static readonly string[] AdjustedColumns = ["p-holm", "seeds-needed"];
+
+    private const string EnvironmentSweep = @"^studies/environment/result\.json: ";
+
     /// <summary>Each matches a file or command, a colon and the change.</summary>
     private static readonly string[] Patterns =
     [
+        // One family of p-values.
+        $@"\.csv: row \S+ #\d+, ({string.Join('|', AdjustedColumns)}): ",
+        @"result\.json: \S*\.(adjustedP|seedsNeeded): ",
+
+        // A sweep of the environment ranks no level.
+        EnvironmentSweep + @"\S*\.(decision|contrasts|drawbacks|versusBaseline\.(verdict|isHigherBetter|direction))\b",
+        EnvironmentSweep + "the claim .*rank=.(conclusion|drawback)",
+
+        // A file of format 1 gets the usual CSV files, and plots only with --figures.
+        @"^first/\w+/(runs|compare)\.csv: the column ",
+        @"^first/\w+/views\.csv: row \S+ #1, leader: ",
+        @"^first/\w+/[\w-]+\.(png|svg): the file is missing",
     ];
 
     public static bool Has(string change) =>

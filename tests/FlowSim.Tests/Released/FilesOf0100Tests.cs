@@ -39,8 +39,6 @@ public sealed class FilesOf0100Tests
     {
         using Release then = new(Release.Twelfth);
         foreach (string file in Directory.GetFiles(then.PathOf("parts"))) File.Delete(file);
-        string now = Path.Combine(Opened(then, "parts/results", Build0100), "packets");
-        Assert.That(Kept.JsonChanges(Scenario(then.PathOf("results/nightly/packets")), Scenario(now), "answer")
-            .Where(change => !Kept.IsRewording(change)), Is.Empty);
+        AssertReleasedResult(then, "nightly/packets", Opened(then, "parts/results", Build0100));
     }
 }

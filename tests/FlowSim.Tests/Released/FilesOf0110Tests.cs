@@ -52,8 +52,6 @@ public sealed class FilesOf0110Tests
     {
         using Release then = new(Release.Thirteenth);
         foreach (string file in Directory.GetFiles(then.PathOf("parts"))) File.Delete(file);
-        string now = Path.Combine(Opened(then, "parts/results", Build0110), "losses");
-        Assert.That(Kept.JsonChanges(Scenario(then.PathOf("results/nightly/losses")), Scenario(now), "answer")
-            .Where(change => !Kept.IsRewording(change)), Is.Empty);
+        AssertReleasedResult(then, "nightly/losses", Opened(then, "parts/results", Build0110));
     }
 }

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using static FlowSim.Tests.Released.StoredStudyTests;
 
 namespace FlowSim.Tests.Released;
@@ -93,15 +92,6 @@ public sealed class FilesOf0120Tests
             Nights.RunsOf(then.PathOf($"{file}.baseline")).Select(run => $"{run.Key.Scenario},{run.Digest}"),
             Is.EquivalentTo(ScenariosOf(then, file).SelectMany(scenario =>
                 Column(then.PathOf($"results/{scenario}"), "runs.csv", "scenario", "digest"))).And.Not.Empty);
-    }
-
-    /// <summary>Compares only <c>result.json</c>, which shards give although they have no views.</summary>
-    private static void AssertReleasedResult(Release then, string scenario, string folder)
-    {
-        JsonNode released = Scenario(then.PathOf($"results/{scenario}"));
-        JsonNode today = Scenario(Path.Combine(folder, Path.GetFileName(scenario)));
-        Assert.That(
-            Kept.JsonChanges(released, today, "answer").Where(change => !Kept.IsRewording(change)), Is.Empty, scenario);
     }
 
     private static IEnumerable<string> ScenariosOf(Release then, string file) =>

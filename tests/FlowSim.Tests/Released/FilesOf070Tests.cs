@@ -54,9 +54,7 @@ public sealed class FilesOf070Tests
     {
         using Release then = new(Release.Ninth);
         File.Delete(then.PathOf("parts/nightly.yaml"));
-        string now = Path.Combine(Opened(then, "parts/results", Build070), "halts");
-        Assert.That(Kept.JsonChanges(Scenario(then.PathOf("results/nightly/halts")), Scenario(now), "answer")
-            .Where(change => !Kept.IsRewording(change)), Is.Empty);
+        AssertReleasedResult(then, "nightly/halts", Opened(then, "parts/results", Build070));
     }
 
     [Test]

@@ -41,8 +41,6 @@ public sealed class FilesOf080Tests
     {
         using Release then = new(Release.Tenth);
         File.Delete(then.PathOf("parts/nightly.yaml"));
-        string now = Path.Combine(Opened(then, "parts/results", Build080), "bounds");
-        Assert.That(Kept.JsonChanges(Scenario(then.PathOf("results/nightly/bounds")), Scenario(now), "answer")
-            .Where(change => !Kept.IsRewording(change)), Is.Empty);
+        AssertReleasedResult(then, "nightly/bounds", Opened(then, "parts/results", Build080));
     }
 }

@@ -39,8 +39,6 @@ public sealed class FilesOf090Tests
     {
         using Release then = new(Release.Eleventh);
         foreach (string file in Directory.GetFiles(then.PathOf("parts"))) File.Delete(file);
-        string now = Path.Combine(Opened(then, "parts/results", Build090), "periods");
-        Assert.That(Kept.JsonChanges(Scenario(then.PathOf("results/nightly/periods")), Scenario(now), "answer")
-            .Where(change => !Kept.IsRewording(change)), Is.Empty);
+        AssertReleasedResult(then, "nightly/periods", Opened(then, "parts/results", Build090));
     }
 }

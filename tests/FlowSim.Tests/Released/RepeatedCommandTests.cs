@@ -58,7 +58,7 @@ public sealed class RepeatedCommandTests
             .Where(change => !Free.Any(member => change.Contains(member)) && !Kept.IsRewording(change)));
 
     [Test]
-    public void Answers_keep_their_claims_apart_from_the_words() => AssertKept("result.json", name =>
+    public void Answers_keep_their_claims_apart_from_words_and_topics() => AssertKept("result.json", name =>
         Claims($"results/{name}").Except(Claims($"now/{name}")).Select(claim => $"the claim {claim} is missing"));
 
     /// <remarks>A CI server follows a test case by its names. There may be new cases.</remarks>
@@ -88,8 +88,8 @@ public sealed class RepeatedCommandTests
 
     private IEnumerable<string> Claims(string file) =>
         from claim in Json(file)["scenarios"]![0]!["claims"]!.AsArray()
-        select string.Join(' ', claim!.AsObject()
-            .Select(field => field.Key is "sentence" ? field.Key : $"{field.Key}={field.Value?.ToJsonString()}"));
+        select string.Join(' ', claim!.AsObject().Select(field =>
+            field.Key is "sentence" or "topic" ? field.Key : $"{field.Key}={field.Value?.ToJsonString()}"));
 
     private IEnumerable<(string? Class, string? Name, bool Passes)> Cases(string file) =>
         XDocument.Parse(Text(file)).Descendants("testcase").Select(test => (
