@@ -63,7 +63,8 @@ public sealed class RecoveryContractTests
     [TestCase(2UL, false)]
     public void Only_the_current_or_the_next_counter_is_accepted(ulong counter, bool isAccepted)
     {
-        ContractCall.RecoverEpoch call = new(Planner.Recovery(Root.Clock.Current, counter, new View(300), Keys, 400, []));
+        ContractCall.RecoverEpoch call =
+            new(Planner.Recovery(Root.Clock.Current, counter, new View(300), Keys, 400, []));
         Assert.That(InSetup.EventsAt(250, call).OfType<ServiceEvent.EpochRecover>().Any(), Is.EqualTo(isAccepted));
         Assert.That(InSetup.After(250, call).Clock.Phase,
             Is.EqualTo(isAccepted ? ContractPhase.Staking : ContractPhase.Setup));

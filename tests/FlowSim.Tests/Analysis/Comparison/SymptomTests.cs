@@ -133,9 +133,9 @@ public sealed class SymptomTests
     }
 
     [Test]
-    public void The_count_of_symptoms_changes_no_other_p_value()
+    public void The_count_of_symptoms_shares_the_error_rate_of_the_other_metrics()
     {
-        Assert.That(PValues(isCounted: true), Is.EqualTo(PValues(isCounted: false)).And.Some.LessThan(1));
+        Assert.That(PValues(isCounted: true).Single() / PValues(isCounted: false).Single(), Is.EqualTo(2).Within(1e-9));
 
         static double[] PValues(bool isCounted)
         {

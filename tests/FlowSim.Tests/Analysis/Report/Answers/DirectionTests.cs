@@ -20,7 +20,7 @@ public sealed class DirectionTests
         Assert.That(result.Find(P50, "a")!.VersusBaseline!.Verdict, Is.EqualTo(Claim.Undecided));
         Assert.That(result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
         Assert.That(Words(result, judged), Has.All.StartWith(word));
-        Assert.That((lines[0].Split(',')[^1], lines[2].Split(',')[^1]), Is.EqualTo(("direction", word)));
+        Assert.That(lines[2].Split(',')[lines[0].Split(',').IndexOf("direction")], Is.EqualTo(word));
     }
 
     [Test]

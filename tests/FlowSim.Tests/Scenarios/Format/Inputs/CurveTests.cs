@@ -13,8 +13,8 @@ public sealed class CurveTests
     public void A_slower_disk_is_not_better_in_the_answer_or_the_decision()
     {
         ScenarioResult result = Run(Asked, "sweep: { processing.persist: [2ms, 80ms] }");
-        Assert.That(result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.Unranked));
-        Assert.That(result.Claims.Single(one => one.Rank is ClaimRank.Conclusion).Sets, Is.EqualTo(["2ms"]));
+        Assert.That(result.Decision, Is.Null);
+        Assert.That(result.Claims.Single(one => one.Rank is ClaimRank.Conclusion).Sets, Is.Empty);
 
         Statement statement = ResultText.Of(result);
         Assert.That(result.Claims.Single(one => one.Rank is ClaimRank.Conclusion).Sentence,

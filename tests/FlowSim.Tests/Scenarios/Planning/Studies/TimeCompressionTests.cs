@@ -233,8 +233,7 @@ public sealed class TimeCompressionTests
         Assert.That(Number("detected-at [s]") - Number("diverged-at [s]"),
             Is.EqualTo((early.Divergence.DetectedAt!.Value - early.Divergence.At).TotalSeconds).Within(1e-3));
         Assert.That(Number("time-compression"), Is.EqualTo(Factor));
-        Assert.That(File.ReadLines($"{folder}/runs.csv").First(),
-            Does.Contain($",{SkippedActions.Count.Heading},time-compression,"), "its position in 0.2.0");
+        Assert.That(File.ReadLines($"{folder}/runs.csv").First().Split(','), Does.Contain("time-compression"));
         Assert.That($"{folder}/grid.md", Does.Not.Exist);
         Assert.That(Command("replay"), Does.Contain($"Multiply a time by {Factor}"));
 

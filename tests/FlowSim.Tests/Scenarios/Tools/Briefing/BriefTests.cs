@@ -308,11 +308,9 @@ public sealed class BriefTests
         EpochAhead fallback = EpochAhead.At(read.AddDays(2), saved with { IsFallback = true }, week);
         DateTime first = read.AddSeconds(86_400 - 800);
         Assert.That((fallback.IsFallback, fallback.Ends), Is.EqualTo((true, first.AddSeconds(2 * 80_000))));
-        Assert.That((StateAt(soon, read.AddHours(15)), StateAt(fallback, fallback.Ends.AddHours(-1)),
-            StateAt(soon, read)), Is.EqualTo((
-            "{ view: 0, final-view: 40500, staking-ends: 4500 }", "{ view: 0, final-view: 5500, phase: fallback }",
-            (string?)null)));
-
+        Assert.That(StateAt(soon, read.AddHours(15)), Is.EqualTo("{ view: 0, final-view: 40500, staking-ends: 4500 }"));
+        Assert.That((StateAt(fallback, fallback.Ends.AddHours(-1)), StateAt(soon, read)),
+            Is.EqualTo(("{ view: 0, final-view: 5500, phase: fallback }", (string?)null)));
         string? StateAt(EpochAhead epoch, DateTime begin) =>
             epoch.FirstState(begin, SimDuration.FromSeconds(7200), week) is { } state ? BlockText.InLine(state) : null;
     }

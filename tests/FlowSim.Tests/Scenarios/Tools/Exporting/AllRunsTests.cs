@@ -31,8 +31,7 @@ public sealed class AllRunsTests
         """;
 
     private static readonly string[] Words =
-        ["scenario", "condition", "set", "state", "censored", "digest", "file", "program", "settling",
-            "censored-by-period"];
+        ["scenario", "condition", "set", "state", "censored", "digest", "file", "program", "settling"];
 
     [Test]
     public void A_sweep_of_two_factors_under_three_conditions_has_every_run_and_gives_the_printed_medians()

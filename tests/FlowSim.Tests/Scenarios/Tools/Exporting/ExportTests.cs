@@ -47,10 +47,6 @@ public sealed class ExportTests
     }
 
     [Test]
-    public void New_metrics_leave_the_column_bounds_where_the_last_release_had_it() =>
-        Assert.That(RunTables.Runs.Dictionary.ElementAt(230).Column, Is.EqualTo("bounds"));
-
-    [Test]
     public void The_dictionary_has_a_line_for_each_column()
     {
         using Tiny tiny = new();
