@@ -22,8 +22,17 @@ public sealed class FilesOf090Tests
         using Release then = new(Release.Eleventh);
         foreach (string file in Directory.GetFiles(then.PathOf("."))) File.Delete(file);
         string folder = Opened(then, "results", Build090);
-        foreach (string scenario in (string[])["curve", "cells", "overrides", "risks"])
+        foreach (string scenario in (string[])["curve", "overrides", "risks"])
             AssertReleasedReports(then, $"studies/{scenario}", folder);
+
+        // The data files of this sweep now have the Answer's baseline, which is the cell with the scenario's values.
+        Assert.That((string?)Scenario(Path.Combine(folder, "cells"))["sets"]![0], Is.EqualTo("800ms+KI=0.6+KP=2"));
+        foreach (string table in (string[])["all-runs.csv", "runs.csv", "views.csv", "estimates.csv"])
+        {
+            string released = File.ReadAllText(then.PathOf($"results/studies/cells/{table}"));
+            string today = File.ReadAllText(Path.Combine(folder, "cells", table));
+            Assert.That(Kept.CsvChanges(released, today, "file", "program"), Is.All.Contains(":vs-baseline"), table);
+        }
     }
 
     [Test, Long]

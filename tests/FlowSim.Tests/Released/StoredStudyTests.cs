@@ -304,7 +304,13 @@ public sealed class StoredStudyTests
             : ["high", "low", "difference-high", "difference-low", "verdict", "lower", "censoring", "censored",
                 "censoredRuns"];
         foreach (string table in files.Where(name => name.EndsWith(".csv", StringComparison.Ordinal)))
-            AssertSame(released, now, table, [.. table is "arms.csv" ? corrected : [], .. Kept.Narrowed(scenario)]);
+        {
+            // In this table, 0.9.0 did not name the recovery's lower bounds among the censored metrics.
+            string[] completed = (scenario, table) is ("studies/risks", "all-runs.csv") ? ["censored"] : [];
+            AssertSame(released, now, table,
+                [.. table is "arms.csv" ? corrected : [], .. completed, .. Kept.Narrowed(scenario)]);
+        }
+
         // No node can diverge in any set of this study, so no number of seeds separates them.
         if (scenario is "swaps/swaps") corrected = ["decision.seedsNeeded"];
         // 0.6.0 answered this study of late operators with its halts, and not with its stalls.
