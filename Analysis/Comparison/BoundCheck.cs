@@ -23,7 +23,7 @@ internal enum UnknownCause : byte
     /// <summary>The set cancels the condition, or is not exposed to what the metric tests.</summary>
     Untested,
 
-    /// <summary>The record is of a release that did not measure the metric.</summary>
+    /// <summary>The run's record lacks the metric, or a part of what it counts.</summary>
     NotStored,
 
     /// <summary>Neither the profile nor the set has cruise control.</summary>

@@ -13,9 +13,6 @@ internal sealed record BoundJudge(bool IsExpectation)
 {
     public static readonly BoundJudge OfLimits = new(IsExpectation: false);
 
-    /// <summary>Whether censored values count as exact, as they do for the expectations of scenario format 1.</summary>
-    public bool TakesUnfinished { get; init; }
-
     /// <summary>Whether a count of events is taken as of a halt, after which no more follow.</summary>
     public bool MayHalt { get; init; }
 
@@ -32,7 +29,7 @@ internal sealed record BoundJudge(bool IsExpectation)
         }
 
         RunCheck check = new(key, run, found, bound.Limit.VerdictOn(found.Range.Low, found.Range.High));
-        if (TakesUnfinished || !CutRollouts.MayBreak(bound, run, reference)) return check;
+        if (!CutRollouts.MayBreak(bound, run, reference)) return check;
         return Unconfirmed(check, run?.AwaitsLaggingNode is true || reference?.AwaitsLaggingNode is true);
     }
 
@@ -149,14 +146,15 @@ internal sealed record BoundJudge(bool IsExpectation)
         if (RateMetrics.Has(metric.Name) && run.Counts?.GetValueOrDefault(metric.Name).Total is 0)
             return new BoundValue(null, UnknownCause.NoCase);
 
+        if (bound.Limit.IsOnSymptoms() && Symptoms.MayHaveMore(run))
+            return new BoundValue(value, UnknownCause.NotStored) { Range = value with { Bound = Bound.AtLeast } };
         if (bound.Limit.IsOnSymptoms() && HasUnjudgedSchedule(run))
         {
             return IsExpectation ? new BoundValue(value) { IsAsObserved = true }
                 : new BoundValue(value, UnknownCause.UnjudgedSchedule) { Range = value with { Bound = Bound.AtLeast } };
         }
 
-        bool isExact = value.Bound is Bound.None || TakesUnfinished
-            || (MayHalt && run.Halted is not null && CountsEvents(metric));
+        bool isExact = value.Bound is Bound.None || (MayHalt && run.Halted is not null && CountsEvents(metric));
         if (isExact) return new BoundValue(value.Value);
 
         if (EndlessQuantiles.InRun(run, metric.Name) is not null)
@@ -194,11 +192,11 @@ internal sealed record BoundJudge(bool IsExpectation)
         if (isOfSchedule && run.HasNoSchedule) return UnknownCause.NoSchedule;
         if (isOfSchedule && HasUnjudgedSchedule(run)) return UnknownCause.UnjudgedSchedule;
         if (metric == HealthObserver.Symptoms && !Symptoms.AreStored(run)) return UnknownCause.NotStored;
-        if (metric == LossMetrics.Lost && RecordedHealth.LacksFates(run)) return UnknownCause.NotStored;
+        if (metric == LossMetrics.Lost && run.Lacks(NotStored.TransactionFates)) return UnknownCause.NotStored;
         if (!RunPeriods.Has(metric.Name)) return Hiding(metric, run) ?? UnknownCause.NotMeasured;
-        if (run.Periods is null) return UnknownCause.NotStored;
+        if (run.Lacks(NotStored.Periods)) return UnknownCause.NotStored;
         return Hiding(metric, run)
-            ?? (run.Periods.Settling is Settling.TooShort ? UnknownCause.Censored : UnknownCause.NotMeasured);
+            ?? (run.Periods?.Settling is Settling.TooShort ? UnknownCause.Censored : UnknownCause.NotMeasured);
     }
 
     /// <summary>What hides a value, other than the end of its run; null for nothing.</summary>

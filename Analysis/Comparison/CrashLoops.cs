@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Comparison;
@@ -7,7 +6,7 @@ namespace FlowSim.Analysis.Comparison;
 internal static class CrashLoops
 {
     /// <summary>The crashes of all nodes on the errors that came back at any node.</summary>
-    public static NodeCrashes[] Of(Measurement run) => [.. Recorded(run).GroupBy(one => one.Cause)
+    public static NodeCrashes[] Of(Measurement run) => [.. (run.Health?.Crashes ?? []).GroupBy(one => one.Cause)
         .Where(cause => cause.Any(one => one.IsLoop)).SelectMany(cause => cause)];
 
     /// <summary>The most frequent cause in a run that has a crash loop.</summary>
@@ -29,16 +28,5 @@ internal static class CrashLoops
         // In fallback mode, the epoch that a new node joins never begins.
         bool IsExplained(CrashCause cause) => cause is CrashCause.DivergedState
             || (cause is CrashCause.NotInSnapshot && run.Health?.Fallback is not null);
-    }
-
-    /// <summary>Releases before 0.7.0 stored which processes failed, and whether a bug crashed any.</summary>
-    private static IEnumerable<NodeCrashes> Recorded(Measurement run)
-    {
-        if (run.Health is { Crashes: [_, ..] stored }) return stored;
-        if (run[ChunkCrash.Kind.Name] is not > 1) return [];
-        return run.Starts.Where(start =>
-                start is { EndedBy: StopCause.Failure, IsManifest: false, Role: Role.Execution or Role.Verification })
-            .GroupBy(start => start.Node)
-            .Select(node => new NodeCrashes(node.Key, CrashCause.Bug, node.Count()));
     }
 }

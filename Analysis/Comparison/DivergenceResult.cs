@@ -69,7 +69,7 @@ public sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expose
     IReadOnlyList<Bounded> TimesToDetection)
 {
     /// <summary>
-    /// Distinct nodes that were stuck when the window closed; null for runs recorded by FlowSim 0.2.0.
+    /// Distinct nodes that were stuck when the window closed; null if that is not stored.
     /// </summary>
     internal Frequency? Stuck { get; init; }
 

@@ -31,7 +31,7 @@ internal static class ExposableNodes
         limit is { } most ? Math.Max(observed, Math.Min(worst, most)) : worst;
 
     /// <summary>Whether the plan takes a fixed number of nodes offline. If they may be of other roles, other seeds may
-    /// expose more. Plans without such outages keep their released intervals.</summary>
+    /// expose more.</summary>
     private static bool HasOutagesOfExecutionOnly(RunSpec plan) =>
         plan.Upgrade!.Operators.Restarts is { Lasting: not null } outages
         && plan.Nodes.Where((_, at) => outages.Nodes.Contains(at)).All(node => node.Role is Role.Execution);

@@ -14,7 +14,7 @@ internal sealed record Harm(SymptomKind Kind, MetricDefinition[] Metrics, Func<M
         [RecoveryMetrics.Outages, ScriptedRecoveries.Count], RunStalls.HasHalt);
 
     public static readonly Harm IncorrectSeal = new(SymptomKind.IncorrectSeal,
-        [WindowMetrics.IncorrectSeal, IncorrectSeals.Count], run => RecordedHealth.Of(run).HasIncorrectSeal);
+        [WindowMetrics.IncorrectSeal, IncorrectSeals.Count], run => HealthIndicators.Of(run).HasIncorrectSeal);
 
     public static readonly Harm CalledOff = new(SymptomKind.CalledOff,
         [RecoveryMetrics.CalledOff], run => Has(run, RecoveryMetrics.CalledOff));
@@ -23,7 +23,7 @@ internal sealed record Harm(SymptomKind Kind, MetricDefinition[] Metrics, Func<M
         [CollectionWatch.Longest], run => RunStalls.CollectionOutages(run).Any());
 
     public static readonly Harm OffSchedule = new(SymptomKind.OffSchedule,
-        [ScheduleDrift.OffSchedule], run => RecordedHealth.Of(run).Drift is not null);
+        [ScheduleDrift.OffSchedule], run => HealthIndicators.Of(run).Drift is not null);
 
     /// <summary>Every harm, the gravest first.</summary>
     public static readonly IReadOnlyList<Harm> All = [IncorrectSeal, Halt, CollectionOutage, CalledOff, OffSchedule];

@@ -25,7 +25,7 @@ public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, i
 
     /// <summary>
     /// The rate split by whether the node's image and state were old or new. Only restarts, restores, copies and joins
-    /// are split. Empty for runs recorded by FlowSim 0.2.0.
+    /// are split. Empty if the cases' states are not stored.
     /// </summary>
     internal IReadOnlyList<KindRate> Groups { get; init; } = [];
 

@@ -29,15 +29,15 @@ internal static class LossSymptom
             && drops.Share >= Math.Min(LargestShare, share / 2))
             return symptom with { Cause = drops.Cause };
 
-        if (stall is not null && Explains(stall, health))
+        if (stall is not null && Explains(stall, run, health))
             return symptom with { Cause = stall.Cause, IsConsequence = true };
         return symptom with { Cause = OwnCause(run, health, share), IsConsequence = run.ForkedSince is not null };
     }
 
-    private static bool Explains(RunSymptom stall, Health health)
+    private static bool Explains(RunSymptom stall, Measurement run, Health health)
     {
         if (IsBrief(health)) return health.Stalls.Any(one => one.Overlaps(health.WorstLoss!.Value.During));
-        if (stall.Kind is SymptomKind.Halt || health.End is not { } end) return true;
+        if (stall.Kind is SymptomKind.Halt || !Symptoms.AreStored(run) || health.End is not { } end) return true;
         double stalled = Outage.Total(Outage.Union(health.Stalls.Select(one => one.During!.Value)), end).Value;
         return health.UnsealedShare - Backlog * stalled / end.TotalSeconds <= LargestShare;
     }

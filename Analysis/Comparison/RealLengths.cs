@@ -41,7 +41,7 @@ internal static class RealLengths
 
     /// <summary>Whether consensus nodes were offline for less than their real time. The longer back-off of their
     /// timeouts may then cause stalls that the run does not have.</summary>
-    public static bool MayHideBackOff(Measurement run) => run.Clock is { } clock && RecordedHealth.Of(run).Waits
+    public static bool MayHideBackOff(Measurement run) => run.Clock is { } clock && HealthIndicators.Of(run).Waits
         .Any(wait => wait.Effect is WaitEffect.BacksOff && clock.Shortens(wait.Kind));
 
     private static (double Seconds, bool IsUnderstated) Stretched(Measurement run, Stall stall, RealClock clock)
@@ -49,7 +49,7 @@ internal static class RealLengths
         double seconds = stall.Length.TotalSeconds;
         // Fallback mode ends with a later epoch, and compression shortens epochs.
         if (stall.Of is StalledStage.Epochs) return (seconds, true);
-        if (run.Health is not { IsPartial: false } health || stall.During is not { } during)
+        if (run.Health is not { } health || run.Lacks(NotStored.RealStalls) || stall.During is not { } during)
             return (seconds, clock.Shortens(WaitKind.Downtime) || clock.Shortens(WaitKind.SwapDelay));
         (SimTime stretchedUntil, bool isUnderstated) = (SimTime.Zero, false);
         foreach (OperatorWait wait in health.Waits)

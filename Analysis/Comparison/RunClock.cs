@@ -90,7 +90,7 @@ internal sealed class RunClock
             periods.Add(InRealTime(until, until + Layer.Tolerance));
         }
 
-        RealTimeBlocks? blocks = run.Health?.RealTimeBlocks ?? run.Clock!.RealTimeBlocks;
+        RealTimeBlocks? blocks = run.Health?.RealTimeBlocks;
         if (blocks is not null) periods.Add(InRealTime(blocks.From, blocks.Until));
         return new RunClock(run.Clock!.Factor, periods, blocks?.Activation);
 

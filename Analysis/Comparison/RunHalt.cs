@@ -141,7 +141,7 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
             .OrderBy(one => one.Stage)];
         if (Array.Find(ongoing, one => Lasts(one.Simulated.During, at, RunStalls.ShortestHalt)) is { } old) return old;
         if (Standstills(run.Upgrade!, "execution", at) is not [var unexecuted]) return null;
-        return ongoing.FirstOrDefault() ?? RecordedStalls.Entry(run, StalledStage.Execution, unexecuted);
+        return ongoing.FirstOrDefault() ?? MergedStalls.Entry(run, StalledStage.Execution, unexecuted);
     }
 
     private static Outage[] Standstills(UpgradeCourse course, string layer, SimTime at) =>

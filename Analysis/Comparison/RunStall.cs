@@ -28,7 +28,7 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
 
     public StalledStage Stage => Simulated.Of;
 
-    /// <summary>When it began; null if an older record has only its length.</summary>
+    /// <summary>When it began; null if only its length is stored.</summary>
     public SimTime? Start => Simulated.From is { } from ? RunClock.RealTime(Run, from) : null;
 
     /// <summary>The length that reports give.</summary>

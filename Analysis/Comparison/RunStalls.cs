@@ -80,7 +80,7 @@ internal static class RunStalls
 
     private static RunStall[] Judged(Measurement run)
     {
-        RunStall[] recorded = RecordedStalls.Of(run);
+        RunStall[] recorded = MergedStalls.Of(run);
         RunStall[] all = Array.ConvertAll(recorded, one => one with { IsHalt = IsHalt(one, recorded) });
         RunStall[] grave = Array.FindAll(all, one => one.IsHalt || one.IsOutage);
         return Array.ConvertAll(all, one => one with

@@ -1,7 +1,5 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
-using FlowSim.Faults;
-using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Comparison;
 
@@ -19,7 +17,7 @@ internal static class ScheduleSymptom
         if (ErrorOf(run) is not { } error || !(setDrifts || isHalted || health.HasWrongClocks)) return null;
         return new RunSymptom(SymptomKind.OffSchedule, run, error)
         {
-            ErrorSeconds = health.ScheduleErrorSeconds ?? error * health.End?.TotalSeconds ?? 0,
+            ErrorSeconds = health.ScheduleErrorSeconds,
             IsConsequence = graver.Exists(one => one.Halted is StalledStage.Finalization || one.Kind is SymptomKind.Fork
                 || (error > 0 && one.Kind is SymptomKind.FinalizationStall)),
         };
@@ -42,26 +40,12 @@ internal static class ScheduleSymptom
         Health = run.Health is { } health ? health with { Drift = null, ScheduleError = null } : null,
     };
 
-    /// <summary>Adds whether wrong clocks explain the error, which records of releases before 0.10.0 lack.</summary>
-    public static Measurement WithClocks(Measurement run, RunSpec spec)
-    {
-        if (run.Health is not { ScheduleError: { } error, ScheduleErrorSeconds: null, End: { } end } health) return run;
-        return run with { Health = health with { HasWrongClocks = ScheduleWatch.IsOfClocks(spec, error, end) } };
-    }
-
     /// <summary>The error as a share; null if it is no symptom even in a run on its own.</summary>
     private static double? ErrorOf(Measurement run)
     {
         if (run.Health is not { ScheduleError: { } error } health) return null;
         if (Math.Abs(error) <= ScheduleWatch.LargestShare) return null;
         if (health.HasWrongClocks) return error;
-        if (ScheduleDrift.IsKnown(run)) return null;
-        // Releases before 0.10.0 included the time that was lost in temporary disturbances.
-        bool mayBeDelay = health.ScheduleErrorSeconds is null && error > 0
-            && run.Periods is { } periods && periods.Disturbances.Any(one => IsDelay(one, periods.End));
-        return mayBeDelay ? null : error;
+        return ScheduleDrift.IsKnown(run) || run.Lacks(NotStored.ScheduleError) ? null : error;
     }
-
-    private static bool IsDelay(Disturbance one, SimTime end) => one is { IsTemporary: true, IsOfConsensus: true }
-        && !(one.Kind is DisturbanceKind.Fault && new Window(one.From, one.Until).LastsUntil(end));
 }

@@ -35,11 +35,11 @@ public sealed record DivergenceCase(string Node, Role Role, CaseKind Kind, strin
 
     /// <summary>
     /// The height from which the node resumed: the executed height of an execution node, the sealed height of a
-    /// verification or access node, and otherwise the finalized height. Null in records of FlowSim 0.2.0.
+    /// verification or access node, and otherwise the finalized height. Null if it is not stored.
     /// </summary>
     public ulong? StateHeight { get; init; }
 
-    /// <summary>Whether the node's image and state were old or new; null in records of FlowSim 0.2.0.</summary>
+    /// <summary>Whether the node's image and state were old or new; null if that is not stored.</summary>
     public CaseGroup? Group { get; init; }
 
     /// <summary>
@@ -93,7 +93,7 @@ public sealed record DivergenceLog(
     /// <summary>When the first seal of an incorrect result was finalized; null if none was.</summary>
     public SimTime? WrongSealAt { get; init; }
 
-    /// <summary>The heights that the run reached; null in records of releases before 0.3.0.</summary>
+    /// <summary>The heights that the run reached; null if they are not stored.</summary>
     public ChainHeights? Heights { get; init; }
 
     /// <summary>Finalization time and sealing lag over the run; null unless an image has its own processing

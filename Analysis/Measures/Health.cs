@@ -5,10 +5,7 @@ namespace FlowSim.Analysis.Measures;
 /// <summary>The indicators of whether a run's network worked, whatever the cause. Times are simulated.</summary>
 internal sealed record Health
 {
-    /// <summary>Whether it was derived from the record of a release before 0.6.0, and so lacks indicators.</summary>
-    public bool IsPartial { get; init; }
-
-    /// <summary>When the run ended; null if that was not stored.</summary>
+    /// <summary>When the run ended; null if only its values are known.</summary>
     public SimTime? End { get; init; }
 
     public bool HasIncorrectSeal { get; init; }
@@ -22,11 +19,10 @@ internal sealed record Health
     /// <summary>The longest stalls of each stage that last a minute, or may do so in real time.</summary>
     public IReadOnlyList<Stall> Stalls { get; init; } = [];
 
-    /// <summary>The stalls of sealing in which operators made a repair. Records of releases before 0.7.0 have none.
-    /// </summary>
+    /// <summary>The stalls of sealing in which operators made a repair.</summary>
     public IReadOnlyList<Outage> Repairs { get; init; } = [];
 
-    /// <summary>Null without such blocks, and in records of releases before 0.7.0.</summary>
+    /// <summary>Null without such blocks.</summary>
     public RealTimeBlocks? RealTimeBlocks { get; init; }
 
     /// <summary>The operators' waits that bear on the real length of stalls and disruptions.</summary>
@@ -38,32 +34,31 @@ internal sealed record Health
     /// <summary>The share of transactions that were refused, or not sealed in time; null without clients.</summary>
     public double? UnsealedShare { get; init; }
 
-    /// <summary>The share of transactions that were sealed, but not in time. It is a part of the unsealed share, and
-    /// null in records of releases before 0.7.0.</summary>
+    /// <summary>The share of transactions that were sealed, but not in time. It is a part of the unsealed share.
+    /// </summary>
     public double? LateShare { get; init; }
 
-    /// <summary>The largest overload of each stage, the largest backlog first. Records of releases before 0.7.0 have
-    /// none.</summary>
+    /// <summary>The largest overload of each stage, the largest backlog first.</summary>
     public IReadOnlyList<Overload> Overloads { get; init; } = [];
 
     /// <summary>Null without load steps.</summary>
     public LoadCourse? Load { get; init; }
 
-    /// <summary>Null without clients, and in records of releases before 0.11.0.</summary>
+    /// <summary>Null without clients.</summary>
     public TransactionFates? Fates { get; init; }
 
     /// <summary>The two minutes with the largest share of refused and lost transactions; empty if none have ten. Null
-    /// without clients, and in records of releases before 0.12.0.</summary>
+    /// without clients.</summary>
     public LossWindow? WorstLoss { get; init; }
 
-    /// <summary>Null if full pools lost no transaction, and in records of releases before 0.8.0.</summary>
+    /// <summary>Null if full pools lost no transaction.</summary>
     public PoolDrops? Drops { get; init; }
 
-    /// <summary>The nodes' exits on errors. Records of releases before 0.7.0 have none.</summary>
+    /// <summary>The nodes' exits on errors.</summary>
     public IReadOnlyList<NodeCrashes> Crashes { get; init; } = [];
 
-    /// <summary>The successful DKG that left the largest share of nodes without a key; null if none left any, and in
-    /// records of releases before 0.7.0.</summary>
+    /// <summary>The successful DKG that left the largest share of nodes without a key; null if none left any.
+    /// </summary>
     public KeylessNodes? Keyless { get; init; }
 
     /// <summary>The nodes that stopped working for good while the network stayed live.</summary>
@@ -72,7 +67,7 @@ internal sealed record Health
     /// <summary>The other nodes that end far behind the chain, and do not close the gap.</summary>
     public IReadOnlyList<LaggingNode> Behind { get; init; } = [];
 
-    /// <summary>The rollouts that no longer run would finish. Records of releases before 0.11.0 have none.</summary>
+    /// <summary>The rollouts that no longer run would finish.</summary>
     public IReadOnlyList<HeldRollout> HeldRollouts { get; init; } = [];
 
     /// <summary>The share by which views miss the target while cruise control is saturated; null for none.</summary>
@@ -82,15 +77,13 @@ internal sealed record Health
     /// error is small, or shrinks fast.</summary>
     public double? ScheduleError { get; init; }
 
-    /// <summary>That error in seconds. Null in records of releases before 0.10.0, whose error includes the time that
-    /// was lost in temporary disturbances.</summary>
+    /// <summary>That error in seconds.</summary>
     public double? ScheduleErrorSeconds { get; init; }
 
     /// <summary>Whether wrong clocks explain that error.</summary>
     public bool HasWrongClocks { get; init; }
 
-    /// <summary>The nodes that were due back at the end, apart from those that a fault held. Records of releases before
-    /// 0.7.0 have none.</summary>
+    /// <summary>The nodes that were due back at the end, apart from those that a fault held.</summary>
     public IReadOnlyList<AwaitedNode> Awaited { get; init; } = [];
 
     /// <summary>The planned times of the governance transactions that were sent too late to be sealed in the run.
@@ -188,9 +181,6 @@ internal sealed record HeldRollout(string Image, int Restarted, int Planned, boo
 /// <param name="SwapDelay">That of swap delays.</param>
 internal sealed record RealClock(int Factor, Bounded Downtime, Bounded SwapDelay)
 {
-    /// <summary>What the course of an older record has in place of <see cref="Health.RealTimeBlocks"/>.</summary>
-    public RealTimeBlocks? RealTimeBlocks { get; init; }
-
     public Bounded Of(WaitKind kind) => kind switch
     {
         WaitKind.Downtime => Downtime,

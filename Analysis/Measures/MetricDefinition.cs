@@ -188,7 +188,7 @@ public sealed record Requirement(string Text, Predicate<RunSpec> IsMet)
 
     public static readonly Requirement Upgrade = new("an 'upgrade'", spec => spec.Upgrade is not null);
 
-    /// <summary>An upgrade without scripts counts 0 failed ones, as released data files have those columns.</summary>
+    /// <summary>An upgrade without scripts counts 0 failed ones, so that its data files have those columns.</summary>
     internal static readonly Requirement ScriptsOrUpgrade = new("a share of 'scripts' under 'workload'",
         spec => Upgrade.IsMet(spec) || spec.Pipeline is { Workload: { HasRequests: true, ScriptsPerMillion: > 0 } });
 

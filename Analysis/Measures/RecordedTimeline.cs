@@ -41,8 +41,7 @@ internal sealed class RecordedTimeline
     /// <summary>The greatest height whose seal any node finalized.</summary>
     public StepSeries Sealed { get; } = new();
 
-    /// <summary>Each process of an execution node, in the order of their starts. Empty without an upgrade, and in
-    /// records of releases before 0.11.0.</summary>
+    /// <summary>Each process of an execution node, in the order of their starts. Empty without an upgrade.</summary>
     public List<ExecutedHeights> Executions { get; } = [];
 
     public StepSeries[] Series => [Views, Leaders, Proposed, Finalized, Executed, Sealed];

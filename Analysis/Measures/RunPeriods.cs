@@ -49,11 +49,8 @@ internal sealed record RunPeriods(
     /// <summary>For a run that is too short, a length that is likely to suffice.</summary>
     public SimTime? NeededEnd { get; init; }
 
-    /// <summary>Whether it has a <c>recovery-time</c> that releases before 0.9.0 did not measure.</summary>
-    public bool HasNewRecovery { get; init; }
-
     /// <summary>The seconds of the schedule's recovery that passed until the delay was first made up. Null unless the
-    /// recovery has one start, and in records of releases before 0.11.0.</summary>
+    /// recovery has one start.</summary>
     public double? CatchUpSeconds { get; init; }
 
     /// <summary>The packed <see cref="WaitCurve"/>s; null in shard files.</summary>

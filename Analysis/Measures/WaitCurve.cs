@@ -14,11 +14,11 @@ internal enum LatencyKind : byte
 /// <param name="Seconds">The time that each point covers: a power of two.</param>
 internal sealed record WaitCurve(LatencyKind Kind, int Seconds, IReadOnlyList<(double Mean, double Longest)> Points)
 {
-    /// <summary>Marks the kind of a packed curve that holds shares. Earlier releases skip it as unknown.</summary>
+    /// <summary>Marks the kind of a packed curve that holds shares.</summary>
     private const LatencyKind OfShares = (LatencyKind)0x80;
 
-    /// <summary>Each point's share of waits that did not finish; it may leave out zeros at the end. Null in records of
-    /// releases before 0.11.0, whose points include those waits.</summary>
+    /// <summary>Each point's share of waits that did not finish; it may leave out zeros at the end. Null if that is
+    /// not stored.</summary>
     public IReadOnlyList<double>? Unfinished { get; init; }
 
     /// <summary>Keeps three digits of each value, which suffice for a chart.</summary>

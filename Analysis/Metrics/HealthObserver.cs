@@ -112,7 +112,7 @@ internal sealed class HealthObserver : IMeter
             .. meters.OfType<RecoveryObserver>().SelectMany(runbook => runbook.Repairs(end)),
             .. meters.OfType<ScriptedRecoveries>().SelectMany(script => script.Repairs(end)),
         ];
-        Health counted = RecordedHealth.Counts(run);
+        Health counted = HealthIndicators.Count(run);
         string[] stuck = [.. counted.Stuck, .. lags.Stuck(end, finalization.Since)];
         LossMetrics? losses = meters.OfType<LossObserver>().SingleOrDefault()?.Counts;
         PeriodObserver periods = meters.OfType<PeriodObserver>().Single();

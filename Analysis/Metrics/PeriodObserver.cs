@@ -104,7 +104,6 @@ internal sealed class PeriodObserver : IMeter
         {
             Curves = WaitCurve.Pack(log.Curves),
             CatchUpSeconds = run[Recovery.Time.Name] is null ? null : recoveries.CatchUpSeconds,
-            HasNewRecovery = run[Recovery.Time.Name] is not null && !(Recovery.StartOf(spec) < end),
         };
     }
 

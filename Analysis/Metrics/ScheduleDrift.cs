@@ -90,7 +90,7 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
     public static bool IsKnown(Measurement run) =>
         run.Find(OffSchedule.Name) is { Value: > 0 } or { Bound: Bound.None };
 
-    /// <summary>Whether the release that simulated a run had these metrics.</summary>
+    /// <summary>Whether a run has a schedule, and its record has these metrics.</summary>
     public static bool IsStored(Measurement run) => run.Saturation is not null || run[OffSchedule.Name] is not null;
 
     /// <summary>Whether a run ends too soon after a change of parameters to show if it holds its schedule.</summary>

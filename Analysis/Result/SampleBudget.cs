@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Result;
 
 /// <summary>The latency budget of one set under one condition, as result.json has it.</summary>
 /// <param name="Condition">Null for the base case.</param>
-/// <param name="IsStored">False if the record of some run is too old to have a budget.</param>
+/// <param name="IsStored">False if the record of some run lacks its budget.</param>
 /// <param name="Runs">The runs that sealed a transaction. Each has the same weight.</param>
 /// <param name="LeftOut">The share of all runs' transactions that the means lack; null if not stored.</param>
 internal sealed record SampleBudget(string Set, string? Condition, bool IsStored, int Runs, double? LeftOut)
@@ -41,7 +41,7 @@ internal sealed record SampleBudget(string Set, string? Condition, bool IsStored
     private static SampleBudget? Of(ScopedRuns sample)
     {
         if (sample.Scope is not { Set: { } set, Condition: var condition }) return null;
-        if (sample.Runs.Any(run => run.Budget is null && run[PipelineMetrics.Unsealed.Name] is not null))
+        if (sample.Runs.Any(run => run.Lacks(NotStored.LatencyBudget)))
             return new SampleBudget(set, condition, IsStored: false, 0, null);
         LatencyBudget[] all = [.. sample.Runs.Select(run => run.Budget).OfType<LatencyBudget>()];
         if (all is []) return null;

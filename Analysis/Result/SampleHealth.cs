@@ -1,7 +1,6 @@
 using System.Text.Json;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
@@ -12,7 +11,7 @@ namespace FlowSim.Analysis.Result;
 /// <param name="PlannedPauseSeconds">The longest planned pause of over a minute that is no symptom.</param>
 /// <param name="MayHideBackOff">Whether time compression may have hidden stalls of finalization.</param>
 internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IReadOnlyList<SymptomResult> Symptoms,
-    IReadOnlyList<Indicator> NotStored, double? PlannedPauseSeconds, bool MayHideBackOff)
+    IReadOnlyList<NotStored> NotStored, double? PlannedPauseSeconds, bool MayHideBackOff)
 {
     /// <summary>The stalls of each run. Of many short ones, it has only those whose cause the record kept.</summary>
     public IReadOnlyList<StallResult> Stalls { get; private init; } = [];
@@ -28,7 +27,7 @@ internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IR
 
     public static SampleHealth Of(ScopedRuns sample) => new(sample.Scope.Set, sample.Scope.Condition, sample.Runs.Count,
         [.. sample.Symptoms.Select(SymptomResult.Of)],
-        [.. sample.Runs.SelectMany(RecordedHealth.NotStored).Distinct().Order()],
+        [.. sample.Runs.SelectMany(run => run.Gaps).Where(IsIndicator).Distinct().Order()],
         sample.Runs.Max(Comparison.Symptoms.PlannedPause), sample.Runs.Any(RealLengths.MayHideBackOff))
     {
         Stalls = [.. sample.Runs.SelectMany(RunStalls.Of)
@@ -43,6 +42,8 @@ internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IR
                    run.Key.Seed, fates.Sealed, fates.Refused, fates.Lost, fates.UnderWay, fates.Losses),
         ],
     };
+
+    private static bool IsIndicator(NotStored gap) => gap >= Measures.NotStored.CollectionStalls;
 }
 
 /// <summary>What became of a run's transactions.</summary>

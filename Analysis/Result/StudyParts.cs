@@ -154,7 +154,7 @@ public sealed record ArmRates(string Name, string Set, RateResult RunsWithDiverg
 public sealed record RoleRates(Role Role, RateResult Diverged, RateResult Exposed, IReadOnlyList<CaseRate> Cases,
     double? SecondsToDetection, Bound Censoring)
 {
-    /// <summary>Distinct nodes that were stuck when the observation window closed; null for records of 0.2.0.</summary>
+    /// <summary>Distinct nodes that were stuck when the observation window closed; null if not stored.</summary>
     public RateResult? Stuck { get; init; }
 
     /// <summary>Why no node of this role could diverge; null if the plan does not rule it out.</summary>

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
 

@@ -106,7 +106,7 @@ internal static class AffectedRuns
     private static IEnumerable<(RunKey Run, Blocker Obstacle)> Obstacles(FindingRule rule, Occurrence one)
     {
         if ((one.CauseIn ?? rule.CauseIn) is not { } causeIn) return [];
-        return one.Runs.Where(run => run.Disruptions is not null)
+        return one.Runs.Where(run => !run.Lacks(NotStored.Causes))
             .Select(run => (run.Key, causeIn(run) ?? new Blocker(StallCause.NotIdentified, 0, [])));
     }
 }

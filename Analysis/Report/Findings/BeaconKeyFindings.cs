@@ -33,7 +33,8 @@ internal static class BeaconKeyFindings
 
     private static bool IsIn(Measurement run) => ShareOf(run) > 0;
 
-    /// <summary>The share in a run's worst DKG. An older record has only that of all its DKGs together.</summary>
-    private static double ShareOf(Measurement run) =>
-        run.Health?.Keyless?.Share ?? 1 - (run[EpochMetrics.DkgShares.Name] ?? 1);
+    /// <summary>The share in a run's worst DKG. If that is not stored, it is that of all its DKGs together.</summary>
+    private static double ShareOf(Measurement run) => run.Lacks(NotStored.KeylessNodes)
+        ? 1 - run[EpochMetrics.DkgShares.Name]!.Value
+        : run.Health?.Keyless?.Share ?? 0;
 }

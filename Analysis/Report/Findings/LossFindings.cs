@@ -30,7 +30,7 @@ internal static class LossFindings
         text.InRuns($"{MetricFormatter.Capitalized(LossText.Clause(text.All.SelectMany(one => one.Runs)))},")
         + $" {Gate}";
 
-    /// <summary>Whether the count of losses includes a finding. Only older records have their drops alone.</summary>
+    /// <summary>Whether the count of losses includes a finding.</summary>
     public static bool Covers(Diagnostic finding, IEnumerable<Diagnostic> all) =>
         finding.Code is DropFindings.Code && all.Any(one => one.Code is Code);
 

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
@@ -95,10 +96,10 @@ internal static class StudyFindings
     /// even halt times may be compressed.
     /// </summary>
     public static IEnumerable<Occurrence> NoScenarioFile(ScenarioResult result) =>
-        Gaps(result, gap => gap <= Result.NotStored.TimeCompression);
+        Gaps(result, gap => gap <= Measures.NotStored.TimeCompression);
 
     public static IEnumerable<Occurrence> NotStored(ScenarioResult result) =>
-        Gaps(result, gap => gap > Result.NotStored.TimeCompression);
+        Gaps(result, gap => gap > Measures.NotStored.TimeCompression);
 
     private static IEnumerable<Occurrence> Gaps(ScenarioResult result, Func<NotStored, bool> isMeant) =>
         (result.NotStored ?? []).Where(isMeant)

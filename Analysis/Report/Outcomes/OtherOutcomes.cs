@@ -24,7 +24,7 @@ internal static class OtherOutcomes
         { Rank = OutcomeRank.FailedPlan };
 
     private static readonly FindingRule LastingFallback = Rule("Epoch fallback mode did not end",
-        result => InRuns(result, run => RecordedHealth.StaysInFallback(run) && !RunStalls.HasHalt(run))) with
+        result => InRuns(result, run => HealthIndicators.StaysInFallback(run) && !RunStalls.HasHalt(run))) with
     { Rank = OutcomeRank.FailedPlan };
 
     public static readonly FindingRule Stall =
@@ -40,7 +40,7 @@ internal static class OtherOutcomes
         {
             Reason = some => some[0].Longest!.IsAtBoundary ? ", as planned at the activation" : ", as planned",
             Ending = null,
-            CanShow = run => run.Disruptions is not null,
+            CanShow = run => !run.Lacks(NotStored.Causes),
         };
 
     public static readonly FindingRule FailedScripts = Rule("Scripts failed", DetectFailedScripts) with
@@ -90,7 +90,7 @@ internal static class OtherOutcomes
                 + Say($" {verb} for {LargestOf(some)}"),
             Reason = some => CauseText.InGeneral(some[0].Longest!.Cause),
             Ending = EndOfStall,
-            CanShow = run => run.Disruptions is not null && !RealLengths.MayHideBackOff(run),
+            CanShow = run => !run.Lacks(NotStored.Causes) && !RealLengths.MayHideBackOff(run),
         };
 
     private static IEnumerable<Occurrence> DetectLongest(ScenarioResult result, bool isPlanned) =>

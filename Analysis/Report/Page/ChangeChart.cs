@@ -63,7 +63,7 @@ internal static class ChangeChart
     private static IEnumerable<LatencyCourse> Courses(ScenarioResult result, ScopedRuns[] sets, string? only)
     {
         bool hasWaits = sets.SelectMany(set => set.Runs)
-            .All(run => run.Periods?.Curves is not null && !LatencyCourse.MixesInUnfinished(run));
+            .All(run => run.Periods?.Curves is not null && !run.Lacks(NotStored.UnfinishedWaits));
         if (only is not null) return hasWaits ? [LatencyCourse.Of(only)] : [];
         IEnumerable<LatencyCourse> courses = hasWaits
             ? LatencySubject.Latencies(result).Select(LatencyCourse.Of)

@@ -25,16 +25,7 @@ internal sealed record LatencyCourse(string Axis, Func<Measurement, (int Seconds
             double.IsNaN(seconds) ? new(null, unfinished > 0 ? unfinished : null) : new(seconds, unfinished);
     }
 
-    /// <summary>Whether a record of a release before 0.11.0 has unfinished waits in its curves, at their age.</summary>
-    public static bool MixesInUnfinished(Measurement run)
-    {
-        if (WaitCurve.Of(run.Periods?.Curves, LatencyKind.ToFinality) is not { Unfinished: null }) return false;
-        return run[PipelineMetrics.Unsealed.Name] > 0
-            || run.Periods!.Values.Any(one => one is { Bound: not Bound.None, Name: not RunPeriods.RecoveryLength });
-    }
-
-    /// <summary>Shard files, and records of releases before 0.9.0, have only these means, for runs with a change.
-    /// </summary>
+    /// <summary>The means around a change, for runs whose waits are not stored, as in shard files.</summary>
     public static LatencyCourse Of(ChangeMeasure measure) => new(AxisOf(measure), run =>
         run.Change?.Curves.FirstOrDefault(one => one.Measure == measure) is { } curve
             ? (run.Change.Seconds, [.. curve.Thousandths.Select(point => new CoursePoint(point / 1e3, null))])

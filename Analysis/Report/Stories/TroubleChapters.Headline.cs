@@ -48,7 +48,7 @@ internal sealed partial class TroubleChapters
         if (consequences is not []) yield return $"As a result, {Joined(consequences, "and")}.";
         if (Divergence() is { } divergence) yield return divergence;
         if (IsHalted) yield break;
-        if (RecordedHealth.StaysInFallback(run)) yield return "Epoch fallback mode did not end.";
+        if (HealthIndicators.StaysInFallback(run)) yield return "Epoch fallback mode did not end.";
         if (Main is { } longest && IsToldAsStall(longest) && !IsGrave(longest) && !IsPlanned(longest))
             yield return Stalled(longest);
     }

@@ -2,7 +2,6 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.Prose;
 
 namespace FlowSim.Analysis.Report;
@@ -10,6 +9,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>A release's performance impact, as sentences.</summary>
 internal static class ImpactText
 {
+    private const string OnlyMeans = "rollout-impact.csv has the mean latencies before and after the rollout.";
+
     /// <summary>The rollout's performance impact; null without an upgrade.</summary>
     public static Claims? Of(ScenarioResult scenario)
     {
@@ -21,8 +22,7 @@ internal static class ImpactText
         DivergenceArm[] measured = isJudged ? [] : [.. arms.Where(arm => arm.Impact!.Measures.Count > 0)];
         string[] latencies = measured is [] ? [] : LatencySubject.OfImpact(scenario);
         Told[] told = latencies is [] ? [] : Select(scenario, measured, latencies[^1]);
-        SummaryTable? stored = told is [] && measured is not [] ? StoredMeans(measured, isNamed) : null;
-        Prose[] summary = stored is not null ? [.. measured.SelectMany(arm => OfStoredMeans(arm, isNamed))]
+        Prose[] summary = told is [] && measured is not [] ? [OnlyMeans]
             : [.. told.Select(one => Sentence(one, latencies)).OfType<Prose>()];
         bool leads = scenario.Subject is AnswerSubject.Impact;
         return new Claims(Topic.Impact)
@@ -31,8 +31,7 @@ internal static class ImpactText
             Conclusion = summary.FirstOrDefault(),
             Details = summary.Skip(1),
             Caveats = LeftOut(arms, isNamed).Select(text => ("impact", (Prose?)text)),
-            Tables = stored is null ? PeriodChanges.Table(scenario) : [stored],
-            Key = stored,
+            Tables = PeriodChanges.Table(scenario),
             Values = leads ? [] : [.. told.SelectMany(CoursesOf).Distinct()],
         };
 
@@ -83,32 +82,6 @@ internal static class ImpactText
         return $"{clause} vs {PeriodClaims.Value(latency, before)} before";
     }
 
-    /// <summary>Records of releases before 0.9.0 have no periods.</summary>
-    private static IEnumerable<Prose> OfStoredMeans(DivergenceArm arm, bool isNamed)
-    {
-        yield return $"After the rollout{Under(arm, isNamed)}, " + Prose.Join(", and ", arm.Impact!.Measures
-            .Select(one => Say($"{Label(one)} is {FigureOf(one.After, one.Name).Cell} {one.After.Unit} vs "
-                + $"{FigureOf(one.Before, one.Name).Cell} before"))) + ".";
-        if (arm.Impact.Measures.Where(one => one.Peak is not null).ToArray() is not [_, ..] peaks) yield break;
-        yield return Say($"In its worst {PeriodSums.PeakSeconds} s{Under(arm, isNamed)}, ") + Prose.Join(", and ",
-            peaks.Select(one => Say($"{Label(one)} is {FigureOf(one.Peak!, one.Name).Wide} s"))) + ".";
-    }
-
-    private static SummaryTable StoredMeans(DivergenceArm[] arms, bool isNamed)
-    {
-        IEnumerable<Prose[]> rows =
-            from arm in arms
-            from one in arm.Impact!.Measures
-            select (Prose[])
-            [
-                $"{Label(one)} [{one.Before.Unit}]{Under(arm, isNamed)}", FigureOf(one.Before, one.Name).Wide,
-                one.Peak is null ? "-" : FigureOf(one.Peak, one.Name).Wide, FigureOf(one.After, one.Name).Wide,
-                (FigureOf(one.Change, one.Name) with { IsDifference = true }).Wide,
-            ];
-        return new SummaryTable("Impact of the release, median over runs (90% CI)",
-            ["", "before", Say($"worst {PeriodSums.PeakSeconds} s").Text, "after", "paired change"], [.. rows], []);
-    }
-
     private static IEnumerable<string> LeftOut(DivergenceArm[] arms, bool isNamed)
     {
         if (Runs(impact => impact.HaltedRuns) is { } halted)
@@ -127,9 +100,6 @@ internal static class ImpactText
             ? Strings.Joined(some, "and")
             : null;
     }
-
-    private static Figure FigureOf(Estimate estimate, string measure) =>
-        Figure.Of(estimate, Notation.WithDecimals(Decimals(measure), ""));
 
     private static string Under(DivergenceArm arm, bool isNamed) => isNamed ? $" under {arm.Name}" : "";
 

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
@@ -15,7 +16,7 @@ internal static class ModelText
         bool isOfConsensus = result.Samples.Count > 0
             && result.Samples.All(sample => sample.Runs.All(run => run.FinalizedBlocks is not null));
         bool isIdle = result.Samples.Count > 0 && result.Samples.All(sample => sample.Runs.All(run =>
-            run is { FinalizedBlocks: null, Health: { IsPartial: false, UnsealedShare: null } }
+            run is { FinalizedBlocks: null, Health.UnsealedShare: null } && Symptoms.AreStored(run)
             && !LossText.HasLoss(run)));
 
         // The other kinds of study name the period above their Results.

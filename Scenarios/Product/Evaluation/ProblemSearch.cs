@@ -99,7 +99,7 @@ internal static class ProblemSearch
                 Set = set.Key,
                 Example = early[0].Run.Key,
                 Affected = [.. early.Select(run => run.Run.Key)],
-                Status = StatusOf(!records.Scenario.Format.MayEndEarly),
+                Status = ResultStatus.CheckFailed,
                 IsUnselected = !early.Any(run => IsAsked(records, run.Run.Key)),
             };
     }

@@ -53,8 +53,8 @@ internal sealed class Diagnosis(Closure files)
 
     private void Examine(YamlNode written)
     {
-        FileFormat format = FileFormat.Of(written);
-        if (format.Number == 1) written = OldNames.Replaced(written);
+        int format = ScenarioMigration.FormatOf(written);
+        written = ScenarioMigration.Migrate(written);
         found.AddRange(ScenarioFormat.File.Mistakes(written, isComplete: true)
             .Select(error => KeyHints.WithHome(error, written))
             .DistinctBy(error => error.Message).Take(Most + 1));
@@ -102,7 +102,7 @@ internal sealed class Diagnosis(Closure files)
         return null;
     }
 
-    private void ExamineCells(YamlMapping scenario, FileFormat format)
+    private void ExamineCells(YamlMapping scenario, int format)
     {
         List<(Cell Cell, ScenarioException Error)> errors = [];
         List<Cell> cells = [];
@@ -124,7 +124,7 @@ internal sealed class Diagnosis(Closure files)
         }
     }
 
-    private List<ScenarioException> ErrorsOf(Draft first, FileFormat format)
+    private List<ScenarioException> ErrorsOf(Draft first, int format)
     {
         List<ScenarioException> errors = [];
         for (Draft? draft = first; draft is not null && errors.Count <= Most;)

@@ -25,7 +25,7 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
     public Scenario Resolved()
     {
         List<Pasted> open = [.. All()];
-        LeaveOut(open, _ => StoredReading.Planner <= PlannerVersion.Of040, "these runs predate FlowSim 0.5.0");
+        LeaveOut(open, _ => OldPlanning.IgnoresRoleFlags, "these runs predate FlowSim 0.5.0");
         LeaveOut(open, one => one.Flag.Section is ["protocol"] && !HasProtocol(one.Layer),
             "the scenario has no 'protocol' section");
         unapplied.AddRange(

@@ -191,7 +191,7 @@ internal static class PlannedWindow
         foreach (Bug bug in upgrade.Images.SelectMany(image => image.Bugs).Where(bug => bug.From.Value > 0))
             yield return new Window(PlannedLength.TimeOf(bug.From.Value, run.Set), LateTimeOf(bug.From.Value, run));
         foreach (int epoch in spec.Nodes.Select(node => node.FirstEpoch).Where(epoch => epoch > 0).Distinct())
-            yield return Joining(epoch, run, StoredReading.Planner);
+            yield return Joining(epoch, run, OldPlanning.IgnoresFirstEpochLength);
 
         SimDuration Load(NodeSet nodes) =>
             nodes.Members.ToArray().Any(node => spec.Nodes[node].Role == Role.Execution) ? load : SimDuration.Zero;
@@ -210,7 +210,7 @@ internal static class PlannedWindow
     ];
 
     /// <summary>When the nodes that join an epoch bootstrap.</summary>
-    public static Window Joining(int epoch, PlannedRun run, PlannerVersion planner = PlannerVersion.Current)
+    public static Window Joining(int epoch, PlannedRun run, bool ignoresFirstLength = false)
     {
         ProtocolSpec protocol = run.Spec.Protocol!;
         ulong view = protocol.Joining.Phase switch
@@ -221,9 +221,8 @@ internal static class PlannedWindow
         };
         return new Window(PlannedLength.TimeOf(view, run.Set), LateTimeOf(view, run) + protocol.Joining.PollInterval);
 
-        // Release 0.3.0 ignored that the first epoch may have its own length.
         ulong FirstViewOf(ulong number) =>
-            planner is PlannerVersion.UpTo030 ? number * run.Set.Epoch.Views : run.Set.Epoch.FirstViewOf(number);
+            ignoresFirstLength ? number * run.Set.Epoch.Views : run.Set.Epoch.FirstViewOf(number);
     }
 
     private static SimDuration LengthOf(Rollout rollout, RunSpec spec)

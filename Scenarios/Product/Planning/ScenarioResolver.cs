@@ -5,7 +5,7 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Turns a scenario as written into a validated one: merges its layers, and expands its study.</summary>
-internal sealed class ScenarioResolver(Closure files, FileFormat format)
+internal sealed class ScenarioResolver(Closure files, int format)
 {
     /// <param name="variantName">The condition or model variant; null for the base case.</param>
     public Scenario Resolve(WrittenScenario written, string? variantName)
@@ -42,7 +42,7 @@ internal sealed class ScenarioResolver(Closure files, FileFormat format)
 
         SetResolver resolver = new(written, profile, layers, files);
         CommitteeSize[] committees = written.Map is null ? CommitteeFormat.Of(written.Sets, resolver.Nodes) : [];
-        CommitteeFormat.Check(written with { Sets = resolver.Written }, format, committees, resolver.Nodes);
+        CommitteeFormat.Check(written with { Sets = resolver.Written }, committees, resolver.Nodes);
         SetPopulation population = resolver.PopulationOf(resolver.Written[0]);
         var troubles = Troubles.Of(written, profile, set: null, layers.Variants);
         ScenarioGrid? grid = written.Grid is null ? null : ScenarioGrid.Of(written.Grid, layers.Upgrade);
@@ -110,7 +110,7 @@ internal sealed class ScenarioResolver(Closure files, FileFormat format)
             WarmupViews = written.WarmupViews ?? UsualWarmup.Of(written, upgrade, protocol, sets, pipeline),
             Expectations = written.Expectations,
             Format = format,
-            MayHalt = written.MayHalt ?? format.MayHalt,
+            MayHalt = written.MayHalt,
             Decides = written.Decides,
             Limits = written.Limits,
             Criteria = written.Criteria with

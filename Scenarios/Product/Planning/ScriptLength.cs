@@ -73,8 +73,7 @@ internal static class ScriptLength
     /// <summary>When the bounds on the schedule can be judged in all runs; zero if none needs time for that.</summary>
     private static SimTime ScheduleJudgedAt(PlannedRun[] runs, SimTime stepsEnd, Place scenario)
     {
-        // The stored runs of 0.10.0 have no such time, and are read with the length that they had.
-        if (StoredReading.Planner is PlannerVersion.Of0100) return SimTime.Zero;
+        if (OldPlanning.EndsScriptsEarly) return SimTime.Zero;
         return runs.Where(ScheduleVerdictTime.IsNeeded)
             .Select(run => new ScheduleVerdictTime(run).Estimate(stepsEnd) + HeightDelay.Of(run, scenario))
             .DefaultIfEmpty(SimTime.Zero).Max();

@@ -19,8 +19,6 @@ internal static class DisruptionJson
 
     private static Disruption One(JsonElement row)
     {
-        // Rows of releases before 0.11.0 end with the time of the first sample.
-        bool isWhole = row.GetArrayLength() > 12;
         SimTime? until = row[2].ValueKind is JsonValueKind.Null ? null : new SimTime(row[2].GetInt64());
         Blocker blocker = new(Enum.Parse<StallCause>(row[5].GetString()!), row[6].GetUInt64(),
             [.. row[9].EnumerateArray().Select(node => new InvolvedNode(string.Intern(node[0].GetString()!),
@@ -28,8 +26,8 @@ internal static class DisruptionJson
         {
             Index = row[7].GetInt32(),
             Timeout = new SimDuration(row[8].GetInt64()),
-            Faults = isWhole ? Enum.Parse<FaultKinds>(row[12].GetString()!) : FaultKinds.None,
-            IsExecuted = row.GetArrayLength() > 14 && row[14].GetBoolean(),
+            Faults = Enum.Parse<FaultKinds>(row[12].GetString()!),
+            IsExecuted = row[14].GetBoolean(),
         };
         return new Disruption(Enum.Parse<StalledStage>(row[0].GetString()!),
             new Outage(new SimTime(row[1].GetInt64()), until), row[3].GetUInt64(), blocker,
@@ -37,7 +35,7 @@ internal static class DisruptionJson
         {
             WasDiagnosed = row[10].GetBoolean(),
             SeenAt = new SimTime(row[11].GetInt64()),
-            OfExecution = isWhole && row[13].ValueKind is JsonValueKind.Array ? Read(row[13]) : null,
+            OfExecution = row[13].ValueKind is JsonValueKind.Array ? Read(row[13]) : null,
         };
     }
 }

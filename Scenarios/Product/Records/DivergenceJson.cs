@@ -5,7 +5,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>JSON form of a <see cref="DivergenceLog"/> in a run record. Records of earlier releases lack it.</summary>
+/// <summary>JSON form of a <see cref="DivergenceLog"/> in a run record.</summary>
 internal static class DivergenceJson
 {
     private const string Cases = "cases";
@@ -75,9 +75,7 @@ internal static class DivergenceJson
         return Rows(log, States) is [_, ..] states ? [.. cases.Zip(states, WithState)] : cases;
     }
 
-    /// <summary>
-    /// Adds the optional members <c>states</c>, <c>nextStarts</c> and <c>performance</c>. Records of 0.2.0 have none.
-    /// </summary>
+    /// <summary>Adds the optional members <c>states</c>, <c>nextStarts</c> and <c>performance</c>.</summary>
     private static JsonObject WithOptional(DivergenceLog of, JsonObject log)
     {
         if (of.Cases.Any(one => one.Group is not null)) log[States] = new JsonArray([.. of.Cases.Select(State)]);

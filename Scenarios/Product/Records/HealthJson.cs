@@ -18,7 +18,7 @@ internal static class HealthJson
 
     public static JsonObject? Of(Health? health)
     {
-        if (health is not { IsPartial: false }) return null;
+        if (health is null) return null;
         (string Name, JsonNode? Value)[] members =
         [
             (Incorrect, health is { HasIncorrectSeal: false, IncorrectSeals: null } ? null

@@ -10,10 +10,9 @@ internal static class LoadJson
         one.Offered, one.Capacity, one.Unit.ToString(), one.BacklogSeconds, one.PerChunk.Tick, one.PerChunk.Data,
         one.PerChunk.Work);
 
-    /// <remarks>Releases before 0.11.0 need a last number to read the record.</remarks>
     public static JsonArray Of(LoadCourse load) => new(load.PeakRate, load.Transactions, load.Seconds,
         new JsonArray([.. load.Lags.Select(lag => (JsonNode)lag)]), new JsonArray([.. load.Steps.Select(Row)]),
-        load.PeakSeconds, 0);
+        load.PeakSeconds);
 
     public static Overload OverloadOf(JsonElement row) => new(Enum.Parse<LoadedStage>(row[0].GetString()!),
         Enum.Parse<StallCause>(row[1].GetString()!), PeriodOf(row[2]), row[3].GetDouble(), row[4].GetDouble(),

@@ -8,17 +8,10 @@ namespace FlowSim.Scenarios.Records;
 /// <summary>JSON form of a run's periods, as positional arrays.</summary>
 internal static class PeriodJson
 {
-    public static JsonArray? Of(RunPeriods? periods, bool hasCurves)
-    {
-        if (periods is null) return null;
-        JsonArray row = new(
-            new JsonArray([.. periods.Disturbances.Select(Row)]), periods.End.Nanoseconds, (int)periods.Settling,
-            new JsonArray([.. periods.Values.Select(Row)]), periods.AfterFrom?.Nanoseconds,
-            periods.NeededEnd?.Nanoseconds, periods.HasNewRecovery,
-            hasCurves && periods.Curves is { } curves ? Convert.ToBase64String(curves) : null);
-        if (periods.CatchUpSeconds is { } seconds) row.Add((JsonNode)seconds);
-        return row;
-    }
+    public static JsonArray? Of(RunPeriods? periods, bool hasCurves) => periods is null ? null : new(
+        new JsonArray([.. periods.Disturbances.Select(Row)]), periods.End.Nanoseconds, (int)periods.Settling,
+        new JsonArray([.. periods.Values.Select(Row)]), periods.AfterFrom?.Nanoseconds, periods.NeededEnd?.Nanoseconds,
+        hasCurves && periods.Curves is { } curves ? Convert.ToBase64String(curves) : null, periods.CatchUpSeconds);
 
     public static RunPeriods? Read(JsonElement? stored) => stored is not { } row ? null : new(
         [.. row[0].EnumerateArray().Select(DisturbanceOf)], new SimTime(row[1].GetInt64()), (Settling)row[2].GetByte(),
@@ -26,9 +19,8 @@ internal static class PeriodJson
     {
         AfterFrom = TimeOf(row[4]),
         NeededEnd = TimeOf(row[5]),
-        HasNewRecovery = row[6].GetBoolean(),
-        Curves = row[7].ValueKind is JsonValueKind.Null ? null : row[7].GetBytesFromBase64(),
-        CatchUpSeconds = row.GetArrayLength() > 8 ? row[8].GetDouble() : null,
+        Curves = row[6].ValueKind is JsonValueKind.Null ? null : row[6].GetBytesFromBase64(),
+        CatchUpSeconds = row[7].ValueKind is JsonValueKind.Null ? null : row[7].GetDouble(),
     };
 
     private static JsonArray Row(Disturbance one) =>

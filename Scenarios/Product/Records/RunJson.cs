@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Scenarios.Records;
@@ -119,7 +118,7 @@ internal sealed class RunJson
             Change = ChangeJson.Read(Change),
             Periods = PeriodJson.Read(Periods),
             Health = HealthJson.Read(Health, new SimTime(EndedAt_ns)),
-        }.WithoutUnobservedZeros());
+        });
 
     /// <summary>Maps NaN and infinity, which JSON lacks, to null.</summary>
     public static double? Real(double value) => double.IsFinite(value) ? value : null;
@@ -174,7 +173,7 @@ internal sealed record ViewsJson(
     List<double> Duration_s, List<double> Error_s, List<double> Target_s, List<double> Delay_s,
     List<double> Finality_s, List<int> Finalized)
 {
-    // Optional columns: omitted if they have no value, and absent from records of earlier releases.
+    // Optional columns: omitted if they have no value.
     public List<double>? PTerm_s { get; init; }
     public List<double>? ITerm_s { get; init; }
     public List<double>? DTerm_s { get; init; }
@@ -241,6 +240,7 @@ internal sealed record ViewsJson(
     RespectRequiredConstructorParameters = true, Converters = [typeof(RealJson)])]
 [JsonSerializable(typeof(RunJson))]
 [JsonSerializable(typeof(JsonNode))]
+[JsonSerializable(typeof(JsonElement))]
 internal sealed partial class RecordJson : JsonSerializerContext;
 
 /// <summary>Writes non-finite doubles as null, and reads null as NaN.</summary>

@@ -15,10 +15,11 @@ namespace FlowSim.Scenarios.Records;
 /// <param name="Designs">The base case and each variant, by name.</param>
 /// <param name="Runs">Each run's <see cref="RunId.Short"/>, seed, variant and set, separated by spaces.</param>
 /// <param name="IsSearch">Whether the sets are the proposals of a <c>tune</c> search.</param>
+/// <param name="Release">The release that planned the files, and whose defaults they therefore have.</param>
 internal sealed partial record StoredPlan(string Key, string Name, PackedFiles Files,
-    Dictionary<string, StoredDesign> Designs, HashSet<string> Runs, bool IsSearch)
+    Dictionary<string, StoredDesign> Designs, HashSet<string> Runs, bool IsSearch, Version Release)
 {
-    public const string Format = "flowsim-plan/1";
+    public const string Format = "flowsim-plan/2";
 
     /// <summary>A plan for each scenario that has some of the runs.</summary>
     public static StoredPlan[] Of(ScenarioFile file, IEnumerable<PlannedRun> runs, bool isSearch = false) =>
@@ -39,7 +40,7 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
         PackedFiles files = new(Path.GetFileName(file.Name), file.Files.Root.Bytes, included);
         string[] inputs =
         [
-            Build.ProgramHash, files.Name, FormattableString.Invariant($"{variants[0].Format.Number}"),
+            Build.ProgramHash, files.Name, FormattableString.Invariant($"{variants[0].Format}"),
             TextOf(file.Files.Root, name), .. included.Values.Select(bytes => Hash(bytes)),
             .. OwnRules.In(variants).Select(rule => rule.Code),
         ];
@@ -47,7 +48,7 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
             variants.ToDictionary(one => one.Name, one => StoredDesign.Of(file, one)),
             runs.Select(run => FormattableString.Invariant($"{RunId.Short(run.Id):x32} {run.Key.Seed} ")
                     + $"{Uri.EscapeDataString(run.Key.Scenario)} {Uri.EscapeDataString(run.Key.Set)}")
-                .ToHashSet(), isSearch);
+                .ToHashSet(), isSearch, StoredReading.Release);
     }
 
     /// <summary>Parses what <see cref="Bytes"/> wrote.</summary>
@@ -58,9 +59,9 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
         try
         {
             // Git and file transfers may change or add line endings.
-            if (Encoding.ASCII.GetString(bytes).TrimEnd().Split(' ', 3) is [Format, var check, var json]
-                && check == Hash(Encoding.ASCII.GetBytes(json))
-                && JsonSerializer.Deserialize(json, PlanJson.Default.StoredPlan) is { } plan) return plan;
+            if (Encoding.ASCII.GetString(bytes).TrimEnd().Split(' ', 3) is [var format, var check, var json]
+                && check == Hash(Encoding.ASCII.GetBytes(json)) && PlanMigration.Migrate(format, json) is { } text
+                && JsonSerializer.Deserialize(text, PlanJson.Default.StoredPlan) is { } plan) return plan;
         }
         catch (JsonException)
         {

@@ -24,14 +24,14 @@ public sealed class PruneTests
         Assert.That(Directory.GetFiles(results, "*.plan", SearchOption.AllDirectories), Is.Empty);
     }
 
-    [TestCase("records/1-of-1.shard", "flowsim-shard/2 ID another-checksum\n")]
+    [TestCase("records/1-of-1.shard", "flowsim-shard/3 ID another-checksum\n")]
     [TestCase("records/1-of-1.shard", "flowsim-shard/10\n")]
-    [TestCase("records/aa/ID.json", """{"format":"flowsim-run/4","build":"ID"}""")]
-    [TestCase("records/aa/ID.json", """{"format":"flowsim-run/4"}""")]
-    [TestCase("records/aa/ID.json.other.1", """{"format":"flowsim-run/4"}""")]
+    [TestCase("records/aa/ID.json", """{"format":"flowsim-run/5","build":"ID"}""")]
+    [TestCase("records/aa/ID.json", """{"format":"flowsim-run/5"}""")]
+    [TestCase("records/aa/ID.json.other.1", """{"format":"flowsim-run/5"}""")]
     [TestCase("records/aa/ID.violation.json", """{ "format": "flowsim-violation/2", "build": "ID" }""")]
     [TestCase(".names/BUILD-0.names", "flowsim-names/2 own\n")]
-    [TestCase(".plans/BUILD-0.plan", "flowsim-plan/2 {}\n")]
+    [TestCase(".plans/BUILD-0.plan", "flowsim-plan/3 {}\n")]
     public void A_newer_format_is_never_deleted(string name, string text)
     {
         using Release then = new(Release.Sixth);

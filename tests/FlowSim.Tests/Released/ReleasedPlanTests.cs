@@ -20,7 +20,7 @@ public sealed class ReleasedPlanTests
             .Select(run => (RunId.Short(RunId.Recorded(build, run.Asked, isWatched: true)), run.Key)).ToArray());
         Assert.That(released, Has.Length.GreaterThan(500));
         Assert.That(released.Except(planned).Select(run => run.Key.Scenario).Distinct(), Is.Empty,
-            $"the planner changed: keep its old behaviour for the {nameof(PlannerVersion)} of {nameof(StoredReading)}");
+            $"the planner changed: keep its old behaviour in {nameof(OldPlanning)}");
     }
 
     [Long]

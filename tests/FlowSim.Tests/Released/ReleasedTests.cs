@@ -92,7 +92,7 @@ public sealed class ReleasedTests
         Assert.That(File.ReadAllText(Path.Combine(results, $"by-{program}", scenario, "summary.md")),
             Does.Contain("| block-rate ").And.Contain("sets compared with shipped"));
         string[] now = File.ReadAllLines(Path.Combine(results, $"by-{program}", scenario, "runs.csv"));
-        Assert.That(now.Count(line => line.Contains($",flowsim build {program},", StringComparison.Ordinal)),
+        Assert.That(now.Count(line => line.Contains($",flowsim build {program}", StringComparison.Ordinal)),
             Is.EqualTo(runs));
         string[] before = File.ReadAllLines(Path.Combine(results, commit == Release.First ? "sample" : "nightly",
             scenario, "runs.csv"));
@@ -116,16 +116,6 @@ public sealed class ReleasedTests
     }
 
     [Test]
-    public void Records_are_written_as_they_were_then()
-    {
-        using Release then = new(Release.Second);
-        byte[][] stored = [.. Directory.GetFiles(then.PathOf("results/records"), "*.json", SearchOption.AllDirectories)
-            .Where(file => !file.EndsWith("violation.json", StringComparison.Ordinal)).Select(File.ReadAllBytes)];
-        Assert.That(stored.Select(bytes => RecordText.Write(RecordText.Read(bytes, default))),
-            Is.EqualTo(stored).And.Not.Empty);
-    }
-
-    [Test]
     public void A_start_of_format_1_has_who_found_it()
     {
         using Release then = new(Release.First);
@@ -136,8 +126,8 @@ public sealed class ReleasedTests
         (row[1], row[3], row[14], row[15], row[16], row[17]) = (8, 1, 20.5, (int)Detector.ChunkFault, 30, 40);
         string text = run.ToJsonString()[..^1];
         string check = Convert.ToHexStringLower(SHA256.HashData(Encoding.ASCII.GetBytes(text)));
-        ProcessStart start = RecordText.Read(Encoding.ASCII.GetBytes($"{text},\"check\":\"{check}\"}}\n"), default)
-            .Measurement.Starts[0];
+        ProcessStart start = RecordMigration
+            .Read(Encoding.ASCII.GetBytes($"{text},\"check\":\"{check}\"}}\n"), default).Measurement.Starts[0];
         Assert.That((start.Node, start.Image, start.RepairedAtSeconds), Is.EqualTo(("8", "1", 40)));
         Assert.That(start.Detections, Is.EqualTo(new[]
         {
@@ -179,7 +169,7 @@ public sealed class ReleasedTests
         using Release then = new(Release.Second);
         string baseline = then.PathOf("nightly.baseline");
         File.WriteAllText(
-            baseline, File.ReadAllText(baseline).Replace("baseline 1", "baseline 3", StringComparison.Ordinal));
+            baseline, File.ReadAllText(baseline).Replace("baseline 1", "baseline 4", StringComparison.Ordinal));
         (int code, _, string error) = then.Call("check", then.PathOf("nightly.yaml"), "--out", then.PathOf("now"));
         Assert.That(code, Is.EqualTo(ExitCode.BadInput));
         Assert.That(error, Does.Contain("written by another version of FlowSim").And.Not.Contain("--accept"));

@@ -101,7 +101,7 @@ public sealed class StoredPlanTests
     }
 
     [TestCase("s.yaml", "t.yaml", "the plan is damaged", true)]
-    [TestCase("plan/1", "plan/2", "newer version", false)]
+    [TestCase("plan/2", "plan/3", "newer version", false)]
     public void An_unreadable_plan_is_reported_and_replaced_only_if_damaged(
         string old, string edited, string warning, bool isReplaced)
     {

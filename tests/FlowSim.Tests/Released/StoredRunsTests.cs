@@ -29,18 +29,18 @@ public sealed class StoredRunsTests
 
     [Test]
     public void Records_open_whole(
-        [Values("59b6fc07", "0ba6110b", "9239569f", "b8afbf61", "6b98e738", "7333f496", "43dab50f", "d2d7f817",
-            "d2d7f817-studies")] string commit)
+        [Values("19dbc6b9", "59b6fc07", "a25a2a3a", "d061462e", "16ade3ae", "0ba6110b", "9239569f", "b8afbf61",
+            "6b98e738", "7333f496", "43dab50f", "d2d7f817", "d2d7f817-studies")] string commit)
     {
         using Release then = new(commit);
         string[] files = Directory.GetFiles(then.PathOf("results/records"), "*.json", SearchOption.AllDirectories);
         Assert.That(files, Is.Not.Empty);
-        foreach (byte[] stored in files.Where(file => !file.Contains(".violation.")).Select(File.ReadAllBytes))
+        foreach (string file in files.Where(file => !file.Contains(".violation.")))
         {
-            JsonNode released = JsonNode.Parse(stored)!;
+            JsonNode released = MigratedRecord.Stored(file);
             // A correction: such a run had an exact 0 for its schedule.
             bool isUnjudged = released["metrics"]!["schedule-drift"] is null || released["haltedSince_ns"] is not null;
-            JsonNode? today = JsonNode.Parse(RecordText.Write(RecordText.Read(stored, default)));
+            JsonNode today = MigratedRecord.Written(MigratedRecord.Read(file));
             Assert.That(Kept.JsonChanges(released, today, "format", "check")
                 .Where(change => !isUnjudged || !Kept.IsOfSchedule(change)), Is.Empty);
         }

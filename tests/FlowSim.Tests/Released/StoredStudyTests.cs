@@ -112,7 +112,7 @@ public sealed class StoredStudyTests
         using Release then = new(StudiesOf020);
         string[] expected = Plans(ScenarioFile.Load(then.PathOf("varied-expanded.yaml")));
         Assert.That(expected, Has.Length.EqualTo(120));
-        Assert.That(Plans(ScenarioFile.ParseAsRelease020(new Closure(then.PathOf("varied.yaml")), [])),
+        Assert.That(StoredReading.Of("ec39e3", () => Plans(ScenarioFile.Load(then.PathOf("varied.yaml")))),
             Is.EqualTo(expected));
 
         static string[] Plans(ScenarioFile file) => [.. Plan.Of(file).Select(run =>

@@ -37,7 +37,7 @@ public sealed class ThirdReleaseTests
     {
         Assert.That(Records("results").Select(Json).Count(run => run["upgrade"] is not null), Is.Positive);
         foreach (string file in Records("results"))
-            AssertWhole(RecordText.Read(File.ReadAllBytes(file), default), file);
+            AssertWhole(MigratedRecord.Read(file), file);
     }
 
     [Test]
@@ -63,11 +63,16 @@ public sealed class ThirdReleaseTests
         using StringWriter written = new(CultureInfo.InvariantCulture);
         BaselineText.Write(written, baseline);
         Assert.That(baseline.Runs, Has.Count.EqualTo(33));
-        Assert.That(Words(written.ToString()), Is.EqualTo(Words(Text("nightly.baseline"))));
+        Assert.That(Words(written.ToString().Split('\n')),
+            Is.SupersetOf(Words(Text("nightly.baseline").Split('\n').Skip(1).Select(Reworded))));
 
         // Which of a set's two tables has a metric depends on today's headline metrics.
-        static string[] Words(string text) =>
-            [.. text.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries).Order(StringComparer.Ordinal)];
+        static string[] Words(IEnumerable<string> lines) =>
+            [.. lines.SelectMany(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))];
+
+        static string Reworded(string line) => line.StartsWith("plan: ", StringComparison.Ordinal)
+            ? "plan: " + StoredPlanText.Current(line["plan: ".Length..])
+            : line;
     }
 
     [Test]
@@ -94,7 +99,7 @@ public sealed class ThirdReleaseTests
     }
 
     private void AssertWhole(RunRecord read, string file, params string[] except) => Assert.That(
-        Kept.JsonChanges(Json(file), JsonNode.Parse(RecordText.Write(read)), ["format", "check", .. except]).Take(10),
+        Kept.JsonChanges(Json(file), MigratedRecord.Written(read), ["format", "check", .. except]).Take(10),
         Is.Empty);
 
     private string[] Records(string folder) =>

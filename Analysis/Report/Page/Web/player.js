@@ -18,7 +18,7 @@ const lackText = (panel, run) => panel.isStored
   ? `The report has no room for ${run.all ? 'this run\'s story, chain, leaders, membership and catching up'
     : 'this run'}. To play it, repeat the command with --set ${quoted(run.set)} --seed ${run.seed}.`
   : `Not stored: the run's story, chain, ${run.all?.length ? 'leaders, membership and catching up' : 'and nodes'}`
-    + '. Shards and releases before 0.5.0 do not record them. To play the run, simulate it with another --out.';
+    + '. Shards and some other builds do not record them. To play the run, simulate it with another --out.';
 
 /**
  * One run's half of the tab. `start` needs the finished layout, and returns the function that shows a moment.

@@ -39,10 +39,9 @@ internal static class CommitteeFormat
     }
 
     /// <summary>Rejects scenario keys that conflict with node counts per set.</summary>
-    public static void Check(
-        WrittenScenario scenario, FileFormat format, IReadOnlyList<CommitteeSize> committees, WrittenNodes nodes)
+    public static void Check(WrittenScenario scenario, IReadOnlyList<CommitteeSize> committees, WrittenNodes nodes)
     {
-        foreach (CountKey count in CountKey.All) Check(scenario, format, nodes, count);
+        foreach (CountKey count in CountKey.All) Check(scenario, nodes, count);
         if (committees.Count == 0) return;
         if (scenario.Challenge is [var challenge, ..])
             throw challenge.At.Error($"'challenge' needs a verdict to test, but {Unpaired}; remove it");
@@ -59,13 +58,11 @@ internal static class CommitteeFormat
             + $"needs paired verdicts, but {Unpaired}; use 'flowsim run', or write one size");
     }
 
-    private static void Check(WrittenScenario scenario, FileFormat format, WrittenNodes nodes, CountKey count)
+    private static void Check(WrittenScenario scenario, WrittenNodes nodes, CountKey count)
     {
         string key = count.Key;
         if (scenario.Sets.Select(set => set.Counts.Find(key)).OfType<YamlNode>().FirstOrDefault() is not { At: var at })
             return;
-        if (format.Number == 1)
-            throw at.Error($"'{key}' needs 'format: 2', as format 1 gives nodes the same numbers in all sets");
         if (nodes.List is not null)
             throw at.Error($"'{key}' cannot resize the node list {nodes.List.Text}; write counts under 'nodes'");
         if (scenario.Tune is not null)

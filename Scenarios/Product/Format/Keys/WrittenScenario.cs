@@ -46,7 +46,7 @@ public sealed record WrittenScenario(
     public required IReadOnlyList<YamlScalar> Challenge { get; init; }
 
     /// <summary>Whether a permanent halt is an acceptable result; null if unspecified.</summary>
-    public required bool? MayHalt { get; init; }
+    public required bool MayHalt { get; init; }
 
     /// <summary>Whether <c>seeds</c> is a single number, which may have been meant as a count.</summary>
     public required bool HasBareSeed { get; init; }
@@ -60,11 +60,6 @@ public sealed record WrittenScenario(
     /// <summary>The conditions and assumption variants that override the study.</summary>
     internal IEnumerable<OtherWorld> StudyOverrides =>
         Conditions.Concat(Assumed.SelectMany(one => one.Instead)).Where(other => other.Study is not null);
-
-    /// <summary>
-    /// Whether to expand the <c>upgrade-study</c> as FlowSim 0.2.0 did, so that its stored runs can be opened.
-    /// </summary>
-    internal bool IsOfRelease020 { get; init; }
 
     /// <summary>The profile, once each <see cref="RoleFlag"/> has become a key here or in it; null before.</summary>
     internal Profile? ProfileWithFlags { get; init; }

@@ -253,7 +253,7 @@ public sealed record Scenario
 
     public required IReadOnlyList<Expectation> Expectations { get; init; }
 
-    public required FileFormat Format { get; init; }
+    public required int Format { get; init; }
 
     /// <summary>Whether a permanent halt is an acceptable result.</summary>
     public required bool MayHalt { get; init; }

@@ -5,7 +5,7 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Finds the keys of a file that take effect in no run. Nothing is judged until a command asks.</summary>
-internal sealed class IdleKeySearch(Closure files, FileFormat format)
+internal sealed class IdleKeySearch(Closure files, int format)
 {
     /// <summary>How the output of <c>shrink</c> begins. The command that runs the file follows, and then its failure.
     /// </summary>

@@ -25,8 +25,7 @@ internal static class SharedSchedule
             return true;
         }
 
-        return resolve(without with { IsOfRelease020 = text.IsOfRelease020 }) is not { } other
-            || !AreAlike(study, other);
+        return resolve(without) is not { } other || !AreAlike(study, other);
     }
 
     /// <summary>Whether a key is written to be compared, and all runs of the comparison have one schedule.</summary>

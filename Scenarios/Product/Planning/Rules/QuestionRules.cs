@@ -109,7 +109,7 @@ internal static class QuestionRules
         foreach (Expectation expected in expectations.Where(one => one.AsSetLimit.HoldsIn(scenario.Condition)))
         {
             RefuseUnpaired(expected, scenario);
-            if (scenario.Format.MayExpectAnything) continue;
+            if (ScenarioMigration.MayExpectAnything(scenario)) continue;
             RefuseUnmeasured(expected.At, expected.Limit.Metric, JudgedBy(expected.AsSetLimit));
             if (expected.Than is { } than) RefuseUnmeasured(expected.At, expected.Limit.Metric, Of(than));
         }

@@ -64,8 +64,8 @@ internal sealed class ExpectedStarts
         earlyJoiners =
             run.EffectiveScenario.Protocol!.Members is [{ Of.Count: { } count }, ..] ? count : joiners.Length;
         onNewImage = run.EffectiveScenario.Upgrade!.Initial is [{ ChancePerMillion: { } chance }, ..] ? chance : 0;
-        PlannerVersion planner = isForEstimate ? PlannerVersion.Current : StoredReading.Planner;
-        joinTimes = [PlannedWindow.Joining(1, run, planner).From, PlannedWindow.Joining(2, run, planner).From];
+        bool isOld = !isForEstimate && OldPlanning.IgnoresFirstEpochLength;
+        joinTimes = [PlannedWindow.Joining(1, run, isOld).From, PlannedWindow.Joining(2, run, isOld).From];
         members = [.. Enumerable.Range(0, keys.Length)
             .Where(node => spec.Nodes[node] is { Role: Role.Execution, TwinOf: null })
             .Select(node => new Member(node, keys[node], spec.Nodes[node].FirstEpoch > 0,

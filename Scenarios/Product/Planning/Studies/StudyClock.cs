@@ -57,7 +57,6 @@ internal sealed class StudyClock
         editsToCompress = WaitRules.EditsToCompress(text, variants);
         rollout = variants.Max(one => one.Waves.Length);
         HasRealDurations = rollout >= ShortestReal;
-        IsOfRelease020 = text.IsOfRelease020;
         string? timed = Troubles.FirstIn(text) is { } trouble ? trouble
             : text.Sets.Any(set => set.LiveChangesIn(text).Count > 0)
                 || text.Conditions.Any(one => one.LiveChanges.Count > 0) ? SetConfigFormat.Name
@@ -101,17 +100,10 @@ internal sealed class StudyClock
     /// too short for the factor that the outages need.</summary>
     public bool KeepsRollout { get; }
 
-    /// <summary>
-    /// Whether to plan as FlowSim 0.2.0 did. That release used the schedule for short rollouts at every rollout
-    /// length. It also ended the observation window at a time instead of a height, drew affected chunks by block id,
-    /// and under <c>rolling</c> fixed a height from which the new rules were correct.
-    /// </summary>
-    public bool IsOfRelease020 { get; }
-
     /// <summary>The real length of the longest rollout if it is long enough to compress; otherwise null. The schedule
     /// then uses fractions of this length, so its real times are the same at every allowed factor.</summary>
-    public SimDuration? CompressibleRollout =>
-        !IsOfRelease020 && !KeepsRollout && rollout >= DivergenceWindow.FollowUp.Times(2 * Separation) ? rollout : null;
+    public SimDuration? CompressibleRollout => !OldPlanning.HasFirstStudies && !KeepsRollout
+        && rollout >= DivergenceWindow.FollowUp.Times(2 * Separation) ? rollout : null;
 
     /// <summary>The time compression; null at factor 1.</summary>
     public TimeCompression? Compression => Factor == 1 ? null : new TimeCompression(Factor)

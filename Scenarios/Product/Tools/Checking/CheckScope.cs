@@ -4,8 +4,7 @@ namespace FlowSim.Scenarios.Checking;
 
 /// <summary>The scenarios of a baseline that a check answers for.</summary>
 /// <remarks>With <c>--tag</c>, these include the scenarios that were accepted with the tag. If the file alone decided,
-/// an edit could shrink a check unnoticed. Tags are stored as a plan line, so that earlier releases can still read the
-/// baseline.</remarks>
+/// an edit could shrink a check unnoticed. Tags are stored as a plan line.</remarks>
 /// <param name="plan">All runs of the file.</param>
 internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> plan, Baseline baseline)
 {
@@ -23,7 +22,7 @@ internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> 
     /// <summary>The plan line with a run's tags.</summary>
     public static string Line(PlannedRun run) => Line(run.Scenario.Tags);
 
-    /// <summary>The tags with which a run was accepted; null if a release before 0.6.0 accepted it.</summary>
+    /// <summary>The tags with which a run was accepted; null if they are not stored.</summary>
     public static string[]? TagsOf(RunLine run) => run.Plan.FirstOrDefault(IsTags)?[Mark.Length..].Trim('[', ']')
         .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 

@@ -6,8 +6,7 @@ using FlowSim.Scenarios.Format;
 namespace FlowSim.Scenarios.Checking;
 
 /// <summary>
-/// The divergence window and node counts that a run's metrics refer to. A baseline stores them as an ordinary plan
-/// line, so that earlier releases can still read it.
+/// The divergence window and node counts that a run's metrics refer to. A baseline stores them as a plan line.
 /// </summary>
 /// <param name="Period">The divergence window, in real time.</param>
 /// <param name="Executors">The number of execution nodes.</param>
@@ -32,7 +31,7 @@ internal sealed record CountedWindow(string Period, int Executors, int Verifiers
         SimTime Real(SimTime at) => scenario.Compression?.RealTime(at) ?? at;
     }
 
-    /// <summary>Parses a run's stored window; null without an upgrade, and in baselines of 0.2.0 or earlier.</summary>
+    /// <summary>Parses a run's stored window; null without an upgrade, or if it is not stored.</summary>
     public static CountedWindow? Of(RunLine run) =>
         run.Plan.Select(line => Form.Match(line)).FirstOrDefault(match => match.Success) is { Groups: var parts }
             ? new CountedWindow(parts[1].Value, int.Parse(parts[2].ValueSpan, CultureInfo.InvariantCulture),

@@ -74,7 +74,7 @@ internal sealed partial class HistoryFolder(string folder)
         long order = all.Values.SelectMany(one => one.Scenarios).Select(one => one.Order).DefaultIfEmpty().Max() + 1;
         all.TryAdd(night, new HistoryEntry(HistoryEntry.Current, night, []));
         foreach (HistoryEntry.Checked one in scenarios)
-            all[night] = all[night].With(one.After(earlier[one.Scenario]) with { Order = order });
+            all[night] = all[night].With(HistoryMigration.KeepHash(one, earlier[one.Scenario]) with { Order = order });
         if (mayWrite)
             NewFile.Replace(Path.Combine(folder, night.ToString(DateFormat, CultureInfo.InvariantCulture) + ".json"),
                 stream => JsonSerializer.Serialize(stream, all[night], Json.HistoryEntry));

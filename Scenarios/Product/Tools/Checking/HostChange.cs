@@ -24,7 +24,7 @@ internal sealed record HostChange(string Rules, bool IsCertain)
     {
         if (before is null || now.Planned is not { } run || WordsOf(now) is not [var build, .. var rules]) return null;
         HostChange change = new(OwnRules.Text(OwnRules.Of(run)), IsCertain: false);
-        // Baselines of release 0.4.0 lack the line.
+        // Without the line, only the inputs can show a change.
         if (WordsOf(before) is not [var older, .. var accepted])
             return mayBeEdited || before.HasInputsOf(now) ? null : change;
         return rules.Except(accepted)

@@ -17,19 +17,15 @@ internal sealed class PastChecks
 
     public PastChecks(IReadOnlyList<HistoryEntry> entries)
     {
-        PastCheck[] stored = [.. entries
+        PastCheck[] all = HistoryMigration.Migrate([.. entries
             .SelectMany(entry => entry.AllChecks(), (entry, check) => new PastCheck(entry.Night, check))
-            .OrderBy(check => check.Stored.Order)];
-        ILookup<string, HistoryEntry.Checked> byText = stored.Select(check => check.Stored).Where(HasRunInputs)
-            .SelectMany(TextHashes, (check, hash) => (Hash: hash, Check: check))
-            .ToLookup(one => one.Hash, one => one.Check);
-        PastCheck[] all = [.. stored.Select(check => check with { Stored = WithRunInputs(check.Stored, byText) })];
+            .OrderBy(check => check.Stored.Order)]);
         byName = all.ToLookup(check => check.Stored.Scenario);
         byInputs = all.SelectMany(check => check.Stored.Sets, (check, set) => new PastSet(check, set))
             .ToLookup(set => set.Stored.RunInputs);
     }
 
-    /// <summary>The released word for what changed between two checks; null for nothing.</summary>
+    /// <summary>The stored word for what changed between two checks; null for nothing.</summary>
     public static string? NameChange(bool scenarioDiffers, bool simulatorDiffers) =>
         (scenarioDiffers, simulatorDiffers) switch
         {
@@ -74,26 +70,6 @@ internal sealed class PastChecks
         }
     }
 
-    private static bool HasRunInputs(HistoryEntry.Checked check) => check.Sets.All(set => set.RunInputs is not null);
-
-    private static IEnumerable<string> TextHashes(HistoryEntry.Checked check) =>
-        check.SortedInputs is { } sorted ? [check.Inputs, sorted] : [check.Inputs];
-
-    /// <summary>Releases before 0.11.0 hashed only a scenario's text. Their checks take the hashes of a later check
-    /// with the same text, and so stay in its pools through later edits. Without one, the text stands for the inputs.
-    /// </summary>
-    private static HistoryEntry.Checked WithRunInputs(
-        HistoryEntry.Checked check, ILookup<string, HistoryEntry.Checked> byText)
-    {
-        if (HasRunInputs(check)) return check;
-        HistoryEntry.Checked? later = TextHashes(check).SelectMany(hash => byText[hash]).FirstOrDefault();
-        return check with { Sets = [.. check.Sets.Select(Completed)] };
-
-        HistoryEntry.OfSet Completed(HistoryEntry.OfSet set) => later?.Find(set.Set) is { } same
-            ? set with { RunInputs = same.RunInputs, Expectations = same.Expectations }
-            : set with { RunInputs = $"{check.Inputs} {set.Set}" };
-    }
-
     private IEnumerable<PastSet> Alike(PastSet set) =>
         byInputs[set.Stored.RunInputs].Where(one => one.Check.Stored.Simulator == set.Check.Stored.Simulator);
 
@@ -104,7 +80,7 @@ internal sealed class PastChecks
         HistoryEntry.Checked? excluded = Named(now.Check.Stored.Scenario).Concat(Named(start.Scenario))
             .Select(check => check.Stored)
             .Where(check => check.Order < start.Order && ChangeSince(check) is not null).MaxBy(check => check.Order);
-        // Releases before 0.11.0 dropped a check that they replaced, and noted only what had changed.
+        // If a replaced check is not stored, its successor still says what had changed.
         return new SetPool(members, excluded is null ? members[0].Check.Stored.Replaces : ChangeSince(excluded));
 
         string? ChangeSince(HistoryEntry.Checked check) => NameChange(

@@ -32,7 +32,8 @@ internal static class PoolKeys
         .. ExpectationsFor(set)
             .Select(one => WrongRun.CodeOf(one) + (one.Limit.Metric.IsOfWindow ? $" in {window}" : ""))
             .Distinct().Order(StringComparer.Ordinal),
-        $"{set.Scenario.Format.TakesUnfinished} {set.Scenario.MayHalt}",
+        // Stored hashes include the first word.
+        $"False {set.Scenario.MayHalt}",
     ]);
 
     /// <summary>The expectations that judge a set's runs with new seeds. Those with <c>than</c> do not.</summary>

@@ -49,7 +49,7 @@ internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<
     /// <summary>Adds <see cref="HaltedAtEnd"/> to one side of a comparison, measured in the same way on both.</summary>
     public static RunLine WithHalt(RunLine run, ComparedRun pair)
     {
-        bool? isHalted = pair.Before?.EndsHalted is null ? HasCensoredCounts(run) : run.EndsHalted;
+        bool? isHalted = pair.Before?.EndsHalted is null ? BaselineMigration.InferHalt(run) : run.EndsHalted;
         return isHalted is null ? run : run with
         {
             Figures = new Dictionary<string, Bounded>(run.Figures)
@@ -57,15 +57,6 @@ internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<
                 [HaltedAtEnd.Name] = isHalted.Value ? 1 : 0,
             },
         };
-    }
-
-    /// <summary>What stands for a halt in a baseline of a release before 0.7.0: only a halt of finalization censors the
-    /// counts of timeouts and restarts, and only an open stall censors the sealing downtime.</summary>
-    private static bool? HasCensoredCounts(RunLine run)
-    {
-        Bounded[] telling = [.. ((string[])[ViewTimes.LocalTimeouts.Name, DivergenceMetrics.Restarts.Name,
-            DivergenceMetrics.SealingLost.Name]).Where(run.Figures.ContainsKey).Select(name => run.Figures[name])];
-        return telling is [] ? null : telling.Any(value => value.Bound != Bound.None);
     }
 
     /// <summary>The count in one run; null if the run lacks the metric, or a halt hid what it counts.</summary>

@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Upkeep;
 
 /// <summary>Finds the scenario, set and seed of runs cached by another FlowSim build.</summary>
 /// <remarks>It first looks up a run's trace digest in exported tables and baseline files. It then reads the run names
-/// that builds since 0.3.0 store, and the stored plans. Last, it matches run ids with the runs that scenario files
+/// that builds store, and the stored plans. Last, it matches run ids with the runs that scenario files
 /// plan.</remarks>
 internal sealed class OlderNames
 {
@@ -66,7 +66,7 @@ internal sealed class OlderNames
     public IEnumerable<(UInt128 Id, RunKey Key)> WithOwnRules(ScenarioFile file, IReadOnlyList<PlannedRun> plan)
     {
         ILookup<bool, PlannedRun> hasRule = plan.ToLookup(run => OwnRules.Of(run).Length > 0);
-        if (StoredReading.Planner > PlannerVersion.Of040 || !hasRule[true].Any()) return [];
+        if (!OldPlanning.StoredNoPlans || !hasRule[true].Any()) return [];
         ILookup<RunKey, UInt128> latest = new NameFiles(results).Of(build.Hash).ToLookup(one => one.Key, one => one.Id);
         ILookup<RunKey, RunRecord> any = build.Records.SelectMany(Of, (record, key) => (record, key))
             .ToLookup(one => one.key, one => one.record);

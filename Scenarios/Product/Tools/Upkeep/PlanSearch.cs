@@ -68,7 +68,8 @@ internal sealed class PlanSearch(StoredBuild build, StoredScenarioFiles files, O
         // 'sensitivity' and 'robustness' simulate variants that the file does not list.
         string[] others = [.. named.Select(run => run.Key.Scenario).Except(file.Scenarios.Select(one => one.Name))];
         ScenarioFile whole = others.Length > 0 ? files.With(file, others) ?? file : file;
-        return new StoredScenario(build, whole, name, named, plan => names.WithOwnRules(file, plan))
+        return new StoredScenario(build, whole, name, named,
+            plan => names.WithOwnRules(file, plan).Concat(RunsByName.Match(build, names, plan)))
         {
             Source = file.Name,
         };

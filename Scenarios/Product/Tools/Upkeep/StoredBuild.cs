@@ -58,9 +58,6 @@ internal sealed class StoredBuild
 
     public IEnumerable<Violation> Violations => violations.OrderBy(one => one.Key).Select(one => one.Value);
 
-    /// <summary>Whether the build is release 0.2.0, the only one whose divergence logs have no heights.</summary>
-    public bool IsRelease020 => Records.Any(record => record.Measurement.Divergence is { Heights: null });
-
     /// <summary>The record with an id, as <see cref="RunId.Short"/> gives it; null for none.</summary>
     public RunRecord? RecordOf(UInt128 id) => records.GetValueOrDefault(id);
 

@@ -44,7 +44,9 @@ internal sealed class StoredScenario
         foreach (PlannedRun run in plan)
         {
             IEnumerable<UInt128> ids = known.Contains(run.Key) ? known[run.Key] : build.IdsOf(run);
-            if (!Add(run.Key, ids) && build.ViolationOf(ids) is { } broken)
+            if (Add(run.Key, ids))
+                records[run.Key] = HealthMigration.AddFromPlan(records[run.Key], run.Spec);
+            else if (build.ViolationOf(ids) is { } broken)
                 violations.Add(FinishedRun.Of(run, broken));
         }
 
@@ -82,8 +84,8 @@ internal sealed class StoredScenario
         (variants[0].Strata, stored.Designs.GetValueOrDefault(stored.Name)?.Strata) is ({ } own, { } then)
         && !then.IsLike(StoredDesign.Sample.Of(own));
 
-    /// <summary>The plan to store for an earlier release; null if it is stored, or if runs are missing.</summary>
-    public StoredPlan? Migrated(OlderNames names) => Stored is not null
+    /// <summary>The plan to store for a release that stored none; null if it is stored, or if runs are missing.</summary>
+    public StoredPlan? PlanToStore(OlderNames names) => Stored is not null
         || Runs.Others.Prepend(Runs).Any(there => there.Completed.Count + there.Failures.Count < there.Planned) ? null
         : StoredPlan.Of(file, variants[0].Name, records.Select(run => (run.Value.Id, run.Key)),
             names.IsSearch(variants[0].Name));

@@ -9,7 +9,6 @@ namespace FlowSim.Scenarios.Upkeep;
 internal sealed class StoredScenarioFiles
 {
     private readonly string results, hash;
-    private readonly bool isOfRelease020;
     private readonly Lazy<ScenarioFile?>[] files;
 
     /// <summary>Finds the candidate files.</summary>
@@ -19,14 +18,14 @@ internal sealed class StoredScenarioFiles
     /// <exception cref="ScenarioException">The user's file cannot be read.</exception>
     public StoredScenarioFiles(string results, StoredBuild build, string? given)
     {
-        (this.results, hash, isOfRelease020) = (results, build.Hash, build.IsRelease020);
+        (this.results, hash) = (results, build.Hash);
         Owners = [.. OwnerPaths(results).Prepend(given).OfType<string>().Select(Path.GetFullPath).Distinct()];
-        Given = given is null ? null : Read(new Closure(given), []);
+        Given = given is null ? null : ScenarioFile.Of(new Closure(given));
         files =
         [
             .. Owners.Concat(CopyPaths(results)).Concat(given is null ? NearbyPaths(results) : [])
                 .Distinct().Skip(given is null ? 0 : 1)
-                .Select(path => new Lazy<ScenarioFile?>(() => OrNothing(() => Read(new Closure(path), [])))),
+                .Select(path => new Lazy<ScenarioFile?>(() => OrNothing(() => ScenarioFile.Of(new Closure(path))))),
         ];
     }
 
@@ -50,7 +49,7 @@ internal sealed class StoredScenarioFiles
     /// Reads a scenario file again with the given scenario variants added; null if they do not exist.
     /// </summary>
     public ScenarioFile? With(ScenarioFile file, IReadOnlyList<string> others) =>
-        OrNothing(() => Read(file.Files, others));
+        OrNothing(() => ScenarioFile.Of(file.Files, others: others));
 
     /// <summary>
     /// Whether a file is known to be as it was simulated: it has its checksum in the bundle, or it is older than the
@@ -79,9 +78,6 @@ internal sealed class StoredScenarioFiles
             return null;
         }
     }
-
-    private ScenarioFile Read(Closure closure, IReadOnlyList<string> others) =>
-        isOfRelease020 ? ScenarioFile.ParseAsRelease020(closure, others) : ScenarioFile.Of(closure, others: others);
 
     /// <summary>The unpacked bundles that the results folder belongs to.</summary>
     private static IEnumerable<(string Folder, Bundle Bundle)> Bundles(string results)

@@ -18,10 +18,7 @@ internal sealed record StoredVersion(Measurement[] Runs, StoredScenario? Scenari
             .OrderBy(runs => runs.Key, StringComparer.Ordinal)
             .SelectMany(runs => Of(new PlanSearch(build, files, names, runs.Key), [.. runs]));
 
-    /// <summary>
-    /// Whether a run may have used time compression. Release 0.2.0 introduced it together with the divergence log, so a
-    /// run without that log did not.
-    /// </summary>
+    /// <summary>Whether a run may have used time compression. Every compressed run has a divergence log.</summary>
     public static bool MayBeCompressed(Measurement run) => run.Divergence is not null;
 
     private static List<StoredVersion> Of(PlanSearch search, Measurement[] named)

@@ -171,9 +171,7 @@ internal sealed class LiveScenario
         if (QuestionAfter(edits, from) is { } question) keys = keys.With("question", Yaml.Quoted(question));
         if (edits.FirstFreshSeed is { } first) keys = keys.With("seeds", Yaml.Word(SeedsFrom(first)));
 
-        string text = BlockText.Of(Yaml.Mapping(
-            ("format", Yaml.Word(scenario.Format.Number.ToString(CultureInfo.InvariantCulture))),
-            ("scenarios", Yaml.List(keys))));
+        string text = BlockText.Of(Yaml.Mapping(("format", scenario.Format), ("scenarios", Yaml.List(keys))));
         // Reuse the included files that were read with the user's file.
         var read = ScenarioFile.Of(
             Closure.Unpack(new PackedFiles(FileName, Encoding.UTF8.GetBytes(text), file.Files.Pack().Included)),

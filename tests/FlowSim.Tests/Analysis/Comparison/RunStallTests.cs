@@ -42,7 +42,7 @@ public sealed class RunStallTests
         {
             Values = [new("recovered-outages", 1), new("outage-time", 100), new("sealing-lost", 280)],
         };
-        Assert.That(RunStalls.HaltOf(run)?.Start, Is.EqualTo(At(500)));
+        Assert.That(RunStalls.HaltOf(Released.MigratedRecord.Complete(run))?.Start, Is.EqualTo(At(500)));
     }
 
     [TestCase(369, true)]

@@ -58,10 +58,10 @@ public sealed class SymptomTests
             Is.EqualTo([(SymptomKind.Halt, false), (FinalizationStall, false), (SymptomKind.ExecutionStall, true)]));
     }
 
-    [TestCase(new[] { 0.13, 0.02, 0.03 }, 0)]
+    [TestCase(new[] { 0.13, 0.02, 0.03 }, 1)]
     [TestCase(new[] { 0.21, 0, 0 }, 1)]
     [TestCase(new[] { 0.13, 0.15, 0.05 }, 2)]
-    public void Older_records_count_from_10_percent_of_a_set_or_20_of_a_run(double[] shares, int runs) =>
+    public void Unsealed_transactions_count_from_10_percent_of_each_run(double[] shares, int runs) =>
         Assert.That(Symptoms.Of([.. shares.Select(share => With(new Health { UnsealedShare = share }))])
             .Sum(one => one.Each.Count), Is.EqualTo(runs));
 
@@ -118,18 +118,17 @@ public sealed class SymptomTests
     [Test]
     public void An_older_record_gives_what_it_has_and_counts_nothing()
     {
-        Measurement run = Symptoms.Counted(Run([]) with
+        Measurement run = Symptoms.Counted(Released.MigratedRecord.Complete(Run([]) with
         {
             Values = [new("fallback-time", 90), new("tx-unfinished", 0.4), new("chunk-faults", 0)],
             Outages = new(Seconds(900), SimDuration.Zero),
-        }, Compressed);
+        }), Compressed);
         Assert.That(Judged(run),
             Is.EqualTo([(FinalizationStall, false), (EpochFallback, false), (UnsealedTransactions, true)]));
         Assert.That((Symptoms.Of(run)[0].Size, Symptoms.Of(run)[0].IsUnderstated),
             Is.EqualTo((new Bounded(900, Bound.AtLeast), true)));
         Assert.That((Symptoms.AreStored(run), run["symptoms"]), Is.EqualTo((false, (double?)null)));
-        Assert.That(RecordedHealth.NotStored(run),
-            Does.Contain(Indicator.ExecutionStalls).And.Contain(Indicator.NodesBehind));
+        Assert.That(run.Gaps, Does.Contain(NotStored.ExecutionStalls).And.Contain(NotStored.NodesBehind));
     }
 
     [Test]

@@ -97,8 +97,11 @@ public sealed class ScheduleCaseTests
         using Tiny study = new(Text(keys));
         Measurement run = Run(keys);
         Measurement stored = run with { Values = [], Health = run.Health! with { ScheduleError = 0.3 } };
+        PlannedRun planned = Plan.Of(ScenarioFile.Load(study.Scenario))[0];
+        RunRecord record = new("", "", "", [], 0, 0, 0, 0, RecordMigration.Complete(stored, run.Health.End!.Value));
 
-        Measurement judged = RunCompletion.CompleteAlone(Plan.Of(ScenarioFile.Load(study.Scenario))[0], stored);
+        Measurement judged =
+            RunCompletion.CompleteAlone(planned, HealthMigration.AddFromPlan(record, planned.Spec)).Measurement;
 
         Assert.That(judged["symptoms"], Is.EqualTo(symptoms));
     }
@@ -151,11 +154,11 @@ public sealed class ScheduleCaseTests
     [TestCase(0, 1, "same", 0, false)]
     public void A_check_overlooks_only_a_dropped_error(int before, int now, string digest, double drift, bool isSo)
     {
-        Assert.That(RedefinedMetrics.Has("symptoms", Line("same", before), Line(digest, now), []), Is.EqualTo(isSo));
+        Assert.That(RedefinedMetrics.Has("symptoms", Line("same", before), Line(digest, now)), Is.EqualTo(isSo));
 
         RunLine Line(string of, int symptoms) => new(default, "", of, [], [],
             new Dictionary<string, Bounded> { ["symptoms"] = symptoms, ["schedule-drift"] = drift }, [])
-        { EndsHalted = false };
+        { Release = new(0, 9, 0) };
     }
 
     private static string Text(string keys) => ConditionCases.File(

@@ -90,7 +90,7 @@ public sealed class NodeSwitchTests
             world.Spec.Nodes[block.Proposer.Index].Name is "consensus-001" or "consensus-002"));
 
         Assert.That(theirs, Is.InRange(1, SealsIn(world.Chain) - 1));
-        Assert.That(RecordedHealth.Of(world.Run).UnverifiedSeals, Is.EqualTo(theirs));
+        Assert.That(HealthIndicators.Of(world.Run).UnverifiedSeals, Is.EqualTo(theirs));
         Assert.That(RecordedTimeline.Of(world.Run.Course)!.Events.Count(one => one.Kind is LandmarkKind.UnapprovedSeal),
             Is.EqualTo(1));
     }

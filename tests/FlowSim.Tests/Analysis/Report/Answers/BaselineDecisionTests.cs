@@ -110,7 +110,7 @@ public sealed class BaselineDecisionTests
         static Measurement[] Stalling(string set, double median) =>
         [
             .. Runs(set, 10, _ => [(P50, median), ("collection-outage", 90)])
-                .Select(run => run with { Health = RecordedHealth.Of(run) }),
+                .Select(Released.MigratedRecord.Complete),
         ];
     }
 

@@ -79,7 +79,7 @@ public sealed class DecisionLineTests
     public void A_winner_with_a_problem()
     {
         Measurement[] troubled = [.. Runs("a", 10, _ => [(P50, 2), ("collection-outage", 90)])
-            .Select(run => run with { Health = RecordedHealth.Of(run) })];
+            .Select(Released.MigratedRecord.Complete)];
         Assert.That(FirstLine(Judged([P50], Set("today", (P50, 3)), troubled)),
             Is.EqualTo("a leads, but has a problem that today avoids: collection stalls."));
     }
@@ -89,7 +89,7 @@ public sealed class DecisionLineTests
     {
         static Measurement[] Stalling(string set, double latency, double seconds) =>
             [.. Runs(set, 10, _ => [(P50, latency), ("collection-outage", seconds)])
-                .Select(run => run with { Health = RecordedHealth.Of(run) })];
+                .Select(Released.MigratedRecord.Complete)];
         Assert.That(FirstLine(Judged([P50], Stalling("today", 3, 70), Stalling("a", 2, 300))),
             Is.EqualTo("a leads, but has a problem that is smaller with today: collection stalls."));
     }

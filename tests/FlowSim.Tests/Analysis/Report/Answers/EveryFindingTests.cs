@@ -19,8 +19,8 @@ public sealed partial class EveryFindingTests
         ["fork"] = () => With(ProblemKind.Fork),
         ["halt"] = () => Upgrade(Run([], haltedAt: 200)),
         ["incorrect-seal"] = () => Upgrade(Logged(log => log with { WrongSealAt = At(200) })),
-        ["outage"] = () => Plain(run => run with { Outages = new(SimDuration.FromSeconds(60), SimDuration.Zero) }),
-        ["collection-outage"] = () => Plain(run => run with { Values = [.. run.Values, new("collection-outage", 90)] }),
+        ["outage"] = () => Older(run => run with { Outages = new(SimDuration.FromSeconds(60), SimDuration.Zero) }),
+        ["collection-outage"] = () => Older(run => run with { Values = [.. run.Values, new("collection-outage", 90)] }),
         ["off-schedule"] = () =>
             Plain(run => run with { Values = [.. run.Values, new("off-schedule", 1), new("schedule-drift", 0.1)] }),
         ["missed-expectation"] = () => Plain() with
@@ -155,7 +155,7 @@ public sealed partial class EveryFindingTests
     [TestCase(0, 3840, "Sealing stalled for up to 64 min in 10")]
     public void An_outage_counts_from_one_minute(int finalization, int sealing, string? expected)
     {
-        ScenarioResult result = Plain(run => run with
+        ScenarioResult result = Older(run => run with
         {
             Outages = new(SimDuration.FromSeconds(finalization), SimDuration.FromSeconds(sealing)),
         });
@@ -167,14 +167,18 @@ public sealed partial class EveryFindingTests
     public void A_stall_that_lasts_to_the_end_without_a_halt_is_an_outage()
     {
         ScenarioResult result =
-            Plain(run => run with { Values = [.. run.Values, new("longest-finality-gap", 200, Bound.AtLeast)] });
+            Older(run => run with { Values = [.. run.Values, new("longest-finality-gap", 200, Bound.AtLeast)] });
         Assert.That(ResultText.FindingsOf(result).Single().Message,
             Is.EqualTo("Finalization stalled for at least 3.3 min in 10 of 10 runs, until the run ended."));
     }
 
+    private static ScenarioResult Older(Func<Measurement, Measurement> change) =>
+        Plain(run => Released.MigratedRecord.Complete(change(run)));
+
     private static ScenarioResult Plain(Func<Measurement, Measurement>? change = null, double? max = null)
     {
-        Measurement[] runs = [.. DecisionTests.Set("a", (P50, 3)).Select(change ?? (run => run))];
+        Measurement[] runs = [.. DecisionTests.Set("a", (P50, 3)).Select(run => run with { Gaps = [NotStored.Causes] })
+            .Select(change ?? (run => run))];
         return SetEvaluation.Of(DecisionTests.Judged([P50], runs) with
         {
             Shortlist = max is null ? null : Shortlist.Of(

@@ -90,31 +90,33 @@ public sealed class ExpectedSymptomsTests
         };
     }
 
-    /// <summary>In older records, 15% of unsealed transactions count only if the set's mean exceeds 10%.</summary>
-    [TestCase(0.15, false)]
-    [TestCase(0, true)]
-    public void A_run_is_judged_with_its_set_as_in_the_tables(double other, bool isMet)
+    [TestCase(0.0, "Met")]
+    [TestCase(0.05, "Unknown")]
+    [TestCase(0.15, "Missed")]
+    public void A_record_without_its_worst_two_minutes_passes_only_if_nothing_failed(double share, string verdict)
     {
-        string text = Text(Committee, "duration: 30s", "seeds: 1..2", Expect);
-        Measurement[] set = [.. Runs(text).Zip([0.15, other], With)];
-        Assert.That(Symptoms.Of(set).Count == 0, Is.EqualTo(isMet));
-        Assert.That(Expected.MissedBy(ScenarioFile.Of("s.yaml", text).Scenarios[0],
-            set[0] with { SetTrend = Symptoms.TrendOf(set) }).Any(), Is.EqualTo(!isMet));
+        string text = Text(Committee, "duration: 30s", "seeds: [1]", Expect);
+        Measurement run = Runs(text)[0];
+        run = run with { Health = run.Health! with { UnsealedShare = share, LateShare = 0 } };
+        run = With(RecordMigration.Complete(run, run.Health.End!.Value), share);
+        Scenario scenario = ScenarioFile.Of("s.yaml", text).Scenarios[0];
+
+        Assert.That(Expected.Check(scenario, scenario.Expectations[0], run)!.Verdict.ToString(), Is.EqualTo(verdict));
     }
 
     [Test]
     public void A_run_of_050_does_not_pass_as_having_none()
     {
         using Released.Release then = new(Released.Release.Seventh);
-        Measurement run = RecordText.Read(File.ReadAllBytes(Directory.GetFiles(then.PathOf("results/records"), "*.json",
-            SearchOption.AllDirectories).Min(StringComparer.Ordinal)!), default).Measurement;
+        Measurement run = RecordMigration.Read(File.ReadAllBytes(Directory.GetFiles(then.PathOf("results/records"),
+            "*.json", SearchOption.AllDirectories).Min(StringComparer.Ordinal)!), default).Measurement;
         Scenario scenario = ScenarioFile.Of("s.yaml", Text(Committee, "duration: 30s", "seeds: [1]", Expect))
             .Scenarios[0];
         Assert.That(Expected.Missed(scenario, [Symptoms.Counted(run, null)]).Single(), Does.Contain("is not stored"));
     }
 
     private static Measurement With(Measurement run, double unsealed) =>
-        Symptoms.Counted(run with { Health = run.Health! with { UnsealedShare = unsealed }, SetTrend = null }, null);
+        Symptoms.Counted(run with { Health = run.Health! with { UnsealedShare = unsealed }, SetDrifts = null }, null);
 
     private static Measurement[] Runs(string text) => [.. Simulate.Yaml(text).Scenarios.Single().Samples[0].Runs];
 

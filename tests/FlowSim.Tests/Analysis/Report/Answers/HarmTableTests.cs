@@ -166,9 +166,10 @@ public sealed class HarmTableTests
         /// only collection node loses when it restarts.</summary>
         private static Measurement WithHealth(Measurement run) => run with
         {
-            Health = RecordedHealth.Of(run with { Health = null })
-                with
-            { IsPartial = false, UnsealedShare = null },
+            Health = RecordMigration.Complete(run with { Health = null }, run.Health!.End!.Value).Health! with
+            {
+                UnsealedShare = null,
+            },
         };
 
         private Measurement Changed(Measurement run, PlannedRun planned)

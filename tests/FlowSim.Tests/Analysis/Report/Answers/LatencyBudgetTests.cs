@@ -104,7 +104,10 @@ public sealed class LatencyBudgetTests
 
     private static ScenarioResult With(Func<Measurement, LatencyBudget?> budget) => Compared.Value with
     {
-        Samples = [.. Compared.Value.Samples.Select(sample =>
-            sample with { Runs = [.. sample.Runs.Select(run => run with { Budget = budget(run) })] })],
+        Samples = [.. Compared.Value.Samples.Select(sample => sample with
+        {
+            Runs = [.. sample.Runs.Select(run =>
+                run with { Budget = budget(run), Gaps = budget(run) is null ? [NotStored.LatencyBudget] : [] })],
+        })],
     };
 }

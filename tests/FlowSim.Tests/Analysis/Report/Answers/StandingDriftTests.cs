@@ -110,9 +110,8 @@ public sealed class StandingDriftTests
     public void A_stored_zero_without_a_drift_is_unmeasured()
     {
         Measurement stored = Run("duration: 12s") with { Values = [new(Off, 0)] };
-        RunRecord record = new("id", "build", "digest", [], 12_000_000_000, 0, 0, 0, stored);
 
-        Assert.That(RunJson.Of("format", record).Record(stored.Key).Measurement.Values, Is.Empty);
+        Assert.That(RecordMigration.Complete(stored, stored.Health!.End!.Value).Values, Is.Empty);
     }
 
     [TestCase("0", "-", true)]
@@ -122,13 +121,13 @@ public sealed class StandingDriftTests
     [TestCase("-", "1", false)]
     public void A_check_overlooks_only_a_zero_that_became_unknown(string before, string now, bool isOverlooked)
     {
-        Assert.That(RedefinedMetrics.Has(Off, Line(before), Line(now), []), Is.EqualTo(isOverlooked));
+        Assert.That(RedefinedMetrics.Has(Off, Line(before), Line(now)), Is.EqualTo(isOverlooked));
 
         static RunLine Line(string word)
         {
             Dictionary<string, Bounded> values = [];
             if (FigureWord.Parse(word) is { } value) values[Off] = value;
-            return new RunLine(default, "", "", [], [], values, []);
+            return new RunLine(default, "", "", [], [], values, []) { Release = new(0, 8, 0) };
         }
     }
 

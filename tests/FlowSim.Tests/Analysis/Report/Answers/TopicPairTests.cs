@@ -98,7 +98,7 @@ public sealed class TopicPairTests
         [Topic.Budget] = (result => result with
         {
             Samples = [.. result.Samples.Select(sample =>
-                sample with { Runs = [.. sample.Runs.Select(run => run with { Budget = null })] })],
+                sample with { Runs = [.. sample.Runs.Select(run => run with { Gaps = [NotStored.LatencyBudget] })] })],
         }, "by stage is not stored"),
         [Topic.Expectations] = (result => result with { Expectations = [new("halted", null, null, 0, 2, 0)] },
             "The expectation is met"),

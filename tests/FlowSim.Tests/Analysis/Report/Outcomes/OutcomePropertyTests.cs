@@ -64,7 +64,10 @@ public sealed class OutcomePropertyTests
 
         string Said(Func<Measurement, Measurement> older)
         {
-            ScopedRuns[] samples = [.. result.Samples.Select(one => one with { Runs = [.. one.Runs.Select(older)] })];
+            ScopedRuns[] samples = [.. result.Samples.Select(one => one with
+            {
+                Runs = [.. one.Runs.Select(run => RecordMigration.Complete(older(run), run.Health!.End!.Value))],
+            })];
             using StringWriter text = new();
             new AnswerWriter(text, 1_000).Write(ResultText.Of(result with { Samples = samples }).Parts);
             return text.ToString();

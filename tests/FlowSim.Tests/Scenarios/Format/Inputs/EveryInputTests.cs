@@ -247,7 +247,7 @@ public sealed class EveryInputTests
         {
             Closure files = new(new InputFile("s.yaml", [], ""));
             return Plan.Of(ScenarioFile.ParseDraft(
-                files, FileFormat.Of(Parsed("format: 2")), scenario.With(Parsed(more)), []))
+                files, ScenarioMigration.FormatOf(Parsed("format: 2")), scenario.With(Parsed(more)), []))
                 [^1].Asked;
         }
         catch (ScenarioException refused)

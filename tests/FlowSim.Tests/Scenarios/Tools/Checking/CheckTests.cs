@@ -49,7 +49,7 @@ public sealed class CheckTests : AcceptedNight
     [TestCase("flowsim baseline 1", ExitCode.Ok)]
     public void A_baseline_of_the_first_format_is_held_against_figures_alone(string format, int expected)
     {
-        Edit(Baseline, "flowsim baseline 2", format);
+        Edit(Baseline, "flowsim baseline 3", format);
         RunLine run = Read().Runs[0];
         string other = File.ReadAllText(Baseline).Split('\n')
             .First(line => line.StartsWith("1 ", StringComparison.Ordinal))

@@ -131,24 +131,22 @@ public sealed class DiffTests
             StringComparison.Ordinal)}\n")));
     }
 
-    /// <summary>The older build is this one with other digests, as release 19dbc6b9 has for the same run.</summary>
-    [TestCase("ffec01a75119", "", "no difference in 1 run")]
-    [TestCase("ffec01a75119", "s/\"block-rate\":[^,]*/\"block-rate\":7/", "comparable)\n  block-rate: 7 in the older")]
-    [TestCase("f2f027fa3871", "", "the traces first differ in view 1")]
+    /// <summary>The older build is this one with other digests.</summary>
+    [Test]
     [Platform("Linux,MacOsX")]
     [UnsupportedOSPlatform("windows")]
     [Long]
-    public void Digests_of_an_older_kind_are_no_difference(string build, string edit, string expected)
+    public void Other_digests_are_a_difference_from_the_first_view()
     {
         using Tiny tiny = new();
         string older = tiny.PathOf("older");
         File.WriteAllText(older, $$"""
             #!/bin/sh
-            [ "$1" = --version ] && exec echo 'flowsim 0.1.0 (build {{build}})'
-            {{Program}} "$@" | sed -E -e 's/^[0-9a-f]{8}/00000000/' -e '{{edit}}'
+            {{Program}} "$@" | sed -E 's/^[0-9a-f]{8}/00000000/'
             """);
         File.SetUnixFileMode(older, UnixFileMode.UserRead | UnixFileMode.UserExecute);
-        Assert.That(Diff(tiny, older, "--set", "base", "--seed", "1").Output, Does.Contain(expected));
+        Assert.That(Diff(tiny, older, "--set", "base", "--seed", "1").Output,
+            Does.Contain("the traces first differ in view 1"));
     }
 
     /// <summary>The older build is this one, without one value in its records.</summary>

@@ -3,26 +3,30 @@ using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>Merges what the observers of any release recorded into one entry for each stall.</summary>
+/// <summary>Merges what a run's observers recorded into one entry for each stall.</summary>
 /// <remarks>A run's health has the long stalls and their plans. An upgrade's course has every stall from 10 s, and the
 /// disruptions have the causes of the longest. The first of these that has a stall gives its period.</remarks>
-internal static class RecordedStalls
+internal static class MergedStalls
 {
-    /// <summary>Observers that follow different nodes agree on a length within this many seconds.</summary>
-    private const double Agreement = 0.5;
-
     /// <summary>A run's stalls with their causes and endings, not yet judged.</summary>
     public static RunStall[] Of(Measurement run)
+    {
+        Health health = HealthIndicators.Of(run);
+        Stall[] repaired = [.. health.Repairs.Select(during => Period(run, StalledStage.Sealing, during))];
+        return [.. Merge(run).Select((stall, i) =>
+                Entry(run, stall, repaired) with { IsInHealth = i < health.Stalls.Count })
+            .OrderBy(one => (one.Simulated.From, one.Stage))];
+    }
+
+    /// <summary>The stalls of a run's health, and then those that only its other observers have.</summary>
+    public static List<Stall> Merge(Measurement run)
     {
         List<Stall> others = [.. Standstills(run)];
         AddNew(others, Disrupted(run));
         AddNew(others, AtEnd(run));
-        List<Stall> all = [.. RecordedHealth.Of(run).Stalls.Select(stall => Dated(run, stall, others))];
-        int inHealth = all.Count;
+        List<Stall> all = [.. HealthIndicators.Of(run).Stalls];
         AddNew(all, others);
-        Stall[] repaired = [.. Repaired(run, all)];
-        return [.. all.Select((stall, i) => Entry(run, stall, repaired) with { IsInHealth = i < inHealth })
-            .OrderBy(one => (one.Simulated.From, one.Stage))];
+        return all;
     }
 
     /// <summary>The entry for a period of a stage that is not in the list.</summary>
@@ -54,35 +58,6 @@ internal static class RecordedStalls
         return wasRepaired ? StallEnding.Repaired : StallEnding.Resumed;
     }
 
-    /// <summary>The stalls of sealing in which operators made a repair.</summary>
-    private static IEnumerable<Stall> Repaired(Measurement run, List<Stall> all)
-    {
-        if (run.Health is { Repairs: [_, ..] repairs })
-            return repairs.Select(during => Period(run, StalledStage.Sealing, during));
-
-        // Releases before 0.7.0 stored only their number and, with the runbook, their total length.
-        IEnumerable<Stall> sealing = all.Where(stall => stall is { Of: StalledStage.Sealing, From: not null });
-        int scripted = (int)(run[ScriptedRecoveries.Count.Name] ?? 0);
-        if (run[RecoveryMetrics.Outages.Name] is not (> 0 and { } outages))
-            return sealing.OrderByDescending(stall => stall.Length).Take(scripted);
-        double mean = (run[RecoveryMetrics.OutageTime.Name] ?? 0) / outages;
-        return sealing.OrderBy(stall => Math.Abs(stall.Length.TotalSeconds - mean)).Take((int)outages);
-    }
-
-    /// <summary>Finds the start of a stall whose length alone a release before 0.6.0 stored.</summary>
-    private static Stall Dated(Measurement run, Stall stall, List<Stall> dated)
-    {
-        if (stall.From is not null) return stall;
-        if (stall.Of is StalledStage.Collection) return stall with { From = FirstCollectionOutage(run) };
-        Stall? same = dated.Find(other => (other.Of, other.IsOpen) == (stall.Of, stall.IsOpen)
-            && Math.Abs((other.Length - stall.Length).TotalSeconds) < Agreement);
-        return stall with { From = same?.From };
-    }
-
-    private static SimTime? FirstCollectionOutage(Measurement run) => run[CollectionWatch.Start.Name] is { } seconds
-        ? new SimTime((long)Math.Round(seconds * SimDuration.NanosecondsPerSecond))
-        : null;
-
     /// <summary>The course's layer of execution is left out, as it also stalls while a single node executes.</summary>
     private static IEnumerable<Stall> Standstills(Measurement run) =>
         from layer in run.Upgrade?.Layers ?? []
@@ -101,7 +76,7 @@ internal static class RecordedStalls
 
     private static Stall Period(Measurement run, Disruption one) => Period(run, one.Of, one.During, one.Held);
 
-    /// <param name="known">The length of an open period, if the record lacks the run's end.</param>
+    /// <param name="known">The length of an open period, if the run's end is unknown.</param>
     private static Stall Period(Measurement run, StalledStage stage, Outage during, SimDuration known = default)
     {
         SimTime until = during.Until ?? run.Health?.End ?? run.Upgrade?.End ?? during.From + known;

@@ -1,71 +1,35 @@
-using FlowSim.Analysis.Metrics;
-using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A scenario file format version, which fixes how results are judged and reported.</summary>
-/// <remarks>All differences between versions are here, except renames: see <see cref="OldNames"/>.</remarks>
-/// <param name="Number">The value of <c>format</c>.</param>
-public sealed record FileFormat(int Number)
+/// <summary>Reads a scenario file of format 1 as one of format 2. Its nodes keep their positions, for errors.</summary>
+internal static class ScenarioMigration
 {
-    /// <summary>Whether a halt is an acceptable result by default.</summary>
-    public required bool MayHalt { get; init; }
-
-    /// <summary>
-    /// Whether <c>expect</c> treats a censored value as exact. If false, an expectation must hold however the run would
-    /// have continued.
-    /// </summary>
-    public required bool TakesUnfinished { get; init; }
-
-    /// <summary>Whether a run that ends early, or before a fault, yields a note rather than a failure.</summary>
-    public required bool MayEndEarly { get; init; }
-
-    /// <summary>
-    /// Whether <c>expect</c> may name an unmeasurable metric: the expectation then fails, but the file is valid.
-    /// </summary>
-    public required bool MayExpectAnything { get; init; }
-
-    /// <summary>All supported formats, oldest first.</summary>
-    public static readonly IReadOnlyList<FileFormat> All =
-    [
-        new(1)
-        {
-            MayHalt = true,
-            TakesUnfinished = true,
-            MayEndEarly = true,
-            MayExpectAnything = true,
-        },
-        new(2)
-        {
-            MayHalt = false,
-            TakesUnfinished = false,
-            MayEndEarly = false,
-            MayExpectAnything = false,
-        },
-    ];
+    private const int First = 1, Current = 2;
 
     /// <summary>The format that a file declares.</summary>
     /// <remarks>Call this first: a newer file's keys would otherwise be reported as typos.</remarks>
     /// <exception cref="ScenarioException">The file needs a newer FlowSim.</exception>
-    public static FileFormat Of(YamlNode file)
+    public static int FormatOf(YamlNode file)
     {
         if ((file as YamlMapping)?.Find("format") is not YamlScalar { Text: var text } at
             || !decimal.TryParse(text, NumberStyles.Number, CultureInfo.InvariantCulture, out decimal number))
-            return All[^1];
-        if (number > All.Count)
-            throw at.At.Error($"this file has format {text}, but this version of FlowSim reads formats 1 to "
-                + $"{All[^1].Number}; update FlowSim, and leave the file as it is");
-        return All.FirstOrDefault(format => format.Number == number, All[^1]);
+            return Current;
+        if (number > Current)
+            throw at.At.Error($"this file has format {text}, but this version of FlowSim reads formats {First} to "
+                + $"{Current}; update FlowSim, and leave the file as it is");
+        return number == First ? First : Current;
     }
-}
 
-/// <summary>Translates format 1 names to current ones, and rejects them in format 2.</summary>
-public static class OldNames
-{
-    /// <summary>The file with all old names replaced.</summary>
-    /// <exception cref="ScenarioException">A file of format 2 has an old name.</exception>
-    public static YamlNode Replaced(YamlNode file) => new Walk(FileFormat.Of(file).Number == 1).Of(file);
+    /// <summary>The file with today's names.</summary>
+    public static YamlNode Migrate(YamlNode file) => FormatOf(file) is First ? new Walk(isOld: true).Of(file) : file;
+
+    /// <summary>The same, but an old name in a file of today's format gets an error that gives the new one.</summary>
+    public static YamlNode MigrateOrRefuse(YamlNode file) => new Walk(FormatOf(file) is First).Of(file);
+
+    /// <summary>Format 1 accepted an expectation on a metric that the runs cannot measure. Such a file must still open,
+    /// so the expectation is unknown, which fails.</summary>
+    public static bool MayExpectAnything(Scenario scenario) => scenario.Format is First;
 
     /// <summary>
     /// Walks the YAML and replaces old names of metrics and of node-start classes. Other text stays, since a user may

@@ -2,6 +2,7 @@ using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
+using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Checking;
 
@@ -15,30 +16,23 @@ internal static class RedefinedMetrics
         DivergenceMetrics.ExecutionNormalAfter, WindowMetrics.Downtime,
     ];
 
-    /// <param name="known">The metrics that the baseline's release had.</param>
-    public static bool Has(string metric, RunLine before, RunLine now, HashSet<string> known)
+    public static bool Has(string metric, RunLine before, RunLine now)
     {
+        if (!IsBefore(13)) return false;
         if (WasUnobservedZero(metric, before, now) || WasFalselyOffSchedule(metric, before, now)) return true;
 
-        // Naming a period, or no longer naming it, changes no run.
-        bool isInBoth = before.Figures.ContainsKey(metric) && now.Figures.ContainsKey(metric);
-        if (RunPeriods.Has(metric) && !isInBoth) return true;
         // Clients polled at a fixed phase.
-        bool isBefore050 = !known.Contains(CollectionWatch.Longest.Name);
-        if (isBefore050 && IsAmong([.. PipelineMetrics.ToldExecuted, .. PipelineMetrics.ToldSealed])) return true;
-
-        bool isBefore060 = CheckScope.TagsOf(before) is null;
-        if (isBefore060 && IsAmong([Recovery.Overshoot, .. StageLoads.All])) return true;
+        if (IsBefore(5) && IsAmong([.. PipelineMetrics.ToldExecuted, .. PipelineMetrics.ToldSealed])) return true;
+        if (IsBefore(6) && IsAmong([Recovery.Overshoot, .. StageLoads.All])) return true;
 
         if (now.Planned is { Spec: var spec })
         {
             // These needed load steps, a fault that ends, or an upgrade.
             if (!before.Figures.ContainsKey(metric)
-                && IsAmong([.. MetricCatalogue.After070(spec), .. ScriptObserver.Kind.Metrics])) return true;
+                && IsAmong([.. After070(spec), .. ScriptObserver.Kind.Metrics])) return true;
 
             // The recovery counted only from the last fault.
-            bool isBefore090 = !known.Contains(RunPeriods.RecoveryLength);
-            if (isBefore090 && Recovery.Has(metric) && (PlannedDisturbances.MayChangeConsensus(spec)
+            if (IsBefore(9) && Recovery.Has(metric) && (PlannedDisturbances.MayChangeConsensus(spec)
                 || !RecoveryTimes.HasOneStart(PlannedDisturbances.Of(spec)))) return true;
             // Without clients, unsealed governance transactions were a symptom.
             if (IsAmong([HealthObserver.Symptoms]) && !Requirement.Transactions.IsMet(spec)
@@ -47,13 +41,25 @@ internal static class RedefinedMetrics
         }
 
         // Crash loops and overloads were no symptoms, and stages that were not simulated counted as stalled.
-        bool isBefore070 = before.EndsHalted is null;
-        if (isBefore070 && IsAmong([HealthObserver.Symptoms])) return true;
-        return isBefore070 && now.Planned is { Spec.Pipeline: null } && IsAmong(DowntimesAfterConsensus);
+        if (IsBefore(7) && IsAmong([HealthObserver.Symptoms])) return true;
+        return IsBefore(7) && now.Planned is { Spec.Pipeline: null } && IsAmong(DowntimesAfterConsensus);
+
+        bool IsBefore(int minor) => before.Release < new Version(0, minor, 0);
 
         static double ValueOf(RunLine run, string name) => run.Figures.GetValueOrDefault(name).Value;
 
         bool IsAmong(MetricDefinition[] metrics) => metrics.Any(one => one.Name == metric);
+    }
+
+    /// <summary>The metrics that releases before 0.8.0 could not measure in a run, and later ones may.</summary>
+    private static IEnumerable<MetricDefinition> After070(RunSpec spec)
+    {
+        yield return LossMetrics.Dropped;
+        if (!LoadObserver.Kind.Needs!.IsMet(spec)) yield return LossMetrics.Expired;
+        if (ObservedCommittee.LastEnd(spec) is not null) yield break;
+        yield return Recovery.Time;
+        yield return Recovery.Unrecovered;
+        yield return Recovery.Overshoot;
     }
 
     /// <summary>Before 0.10.0, a temporary delay was a symptom, and a profile without a schedule had a drift.</summary>

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace FlowSim.Scenarios.Planning;
+namespace FlowSim.Scenarios.Checking;
 
 /// <summary>
 /// Translates the plan text in older regression baselines to the current wording, so that it is not reported as a
@@ -27,16 +27,9 @@ internal static class StoredPlanText
         (@"(?<=^recovery: .*)final block", "finalized block"),
     ];
 
-    /// <summary>
-    /// Drops the emergency-sealing line if the stored plan lacks it, as plans from FlowSim release 19dbc6b9 do, so that
-    /// the line is not reported as an edit.
-    /// </summary>
-    public static IReadOnlyList<string> Comparable(IReadOnlyList<string> now, IReadOnlyList<string> stored)
-    {
-        return stored.Any(IsLater) ? now : [.. now.Where(line => !IsLater(line))];
-
-        static bool IsLater(string line) => line.StartsWith("emergency sealing: ", StringComparison.Ordinal);
-    }
+    /// <summary>A current run's plan without the line that the baseline's release did not write.</summary>
+    public static IReadOnlyList<string> Comparable(RunLine now, RunLine before) => !before.IsDigestOld ? now.Plan
+        : [.. now.Plan.Where(line => !line.StartsWith("emergency sealing: ", StringComparison.Ordinal))];
 
     /// <summary>A stored line in the current wording.</summary>
     public static string Current(string line) =>

@@ -1,0 +1,61 @@
+using System.Text.Json.Nodes;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Scenarios.Format;
+
+namespace FlowSim.Scenarios.Records;
+
+/// <summary>
+/// Reads first-release records, which have coded metric names, numbered nodes and images, and their own run key.
+/// </summary>
+internal static class FirstRecord
+{
+    public static RunRecord Read(JsonObject run)
+    {
+        RunKey key = new((string)In(run, "scenario")!, (string)In(run, "set")!, (ulong)In(run, "seed"));
+        run["metrics"] = new JsonObject(In(run, "metrics").AsObject().Select(metric =>
+            KeyValuePair.Create(FirstNames.MetricNow(metric.Key) ?? metric.Key, metric.Value?.DeepClone())));
+        JsonNode views = In(run, "views");
+        views["leader"] = new JsonArray([.. In(views, "leader").AsArray().Select(Name)]);
+        if (run["starts"] is JsonArray starts) run["starts"] = new JsonArray([.. starts.Select(Start)]);
+        RunRecord record = run.Deserialize(RecordJson.Default.RunJson)!.Record(key);
+        return record with { IsNamed = true, Measurement = WithHalt(record.Measurement, record.EndedAtNanoseconds) };
+    }
+
+    /// <summary>That release stored no halts, and no value as censored. A run halted if its longest gap between
+    /// finalizations is an outage, and nothing was finalized after it.</summary>
+    private static Measurement WithHalt(Measurement run, long end)
+    {
+        if (run[FinalizedChain.LongestGap.Name] is not { } gap || gap < EndedOutages.Shortest.TotalSeconds) return run;
+        SimTime since = new(end - (long)Math.Round(gap * SimDuration.NanosecondsPerSecond));
+        // A row has the time at which the last node finalized its block, so it may be a little later.
+        if (run.Views.Rows.Any(row => row.PublishedSeconds + row.FinalitySeconds > since.TotalSeconds + gap / 2))
+            return run;
+
+        return run with { Halted = new Halt(since, null), Values = [.. run.Values.Select(Censor)] };
+
+        static MetricValue Censor(MetricValue value) =>
+            MetricCatalogue.All.FirstOrDefault(metric => metric.Name == value.Name) is { } metric
+            && (metric.Unfinished != Unfinished.UpToTheEnd || metric == FinalizedChain.LongestGap)
+                ? value with { Bound = metric.Criterion.OrWorse }
+                : value;
+    }
+
+    /// <summary>
+    /// Converts a process start to the current row layout. The old layout held at most two detections of a divergence:
+    /// one by any detector, and one by the node itself.
+    /// </summary>
+    private static JsonArray Start(JsonNode? start)
+    {
+        JsonNode?[] row = [.. start!.AsArray().Select(cell => cell?.DeepClone())];
+        JsonNode?[] found = row[14] is null ? [] : ["", row[15], row[14]];
+        JsonNode?[] itself = row[16] is null || (double?)row[16] == (double?)row[14] ? []
+            : ["", (int)Detector.Checker, row[16]];
+        return new JsonArray([Name(row[1]), Name(row[3]), row[0], row[2], .. row[4..8], null, null, null, .. row[8..14],
+            row[17], new JsonArray(), new JsonArray([.. found, .. itself])]);
+    }
+
+    private static JsonNode Name(JsonNode? number) => $"{number}";
+
+    private static JsonNode In(JsonNode of, string name) => of[name] ?? throw new KeyNotFoundException(name);
+}

@@ -1,0 +1,169 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+using FlowSim.Faults;
+using FlowSim.Specs;
+
+namespace FlowSim.Scenarios.Records;
+
+/// <summary>Derives the health of a run of a release up to 0.12.0 from what that release stored.</summary>
+internal static class HealthMigration
+{
+    /// <summary>Observers that follow different nodes agree on a length within this many seconds.</summary>
+    private const double Agreement = 0.5;
+
+    public static Health Migrate(Measurement run, SimTime end)
+    {
+        Health health = run.Health ?? Before060(run, end);
+        return health with
+        {
+            Repairs = health.Repairs is [] ? [.. FindRepairs(run with { Health = health })] : health.Repairs,
+            Crashes = health.Crashes is [] ? [.. FindCrashes(run)] : health.Crashes,
+            ScheduleErrorSeconds = health.ScheduleErrorSeconds ?? health.ScheduleError * end.TotalSeconds,
+        };
+    }
+
+    /// <summary>The indicators that apply to a run as it was stored, but that <see cref="Migrate"/> cannot derive.
+    /// </summary>
+    public static IEnumerable<NotStored> FindGaps(Measurement run)
+    {
+        Health health = HealthIndicators.Of(run);
+        if (health is { UnsealedShare: not null, Fates: null }) yield return NotStored.TransactionFates;
+        if (health is { UnsealedShare: not null, LateShare: null }) yield return NotStored.Overloads;
+        if (MayHideBriefLoss(health)) yield return NotStored.BriefLosses;
+        if (health.Keyless is null && run[EpochMetrics.DkgShares.Name] < 1) yield return NotStored.KeylessNodes;
+        if (health is { ScheduleError: { } error, ScheduleErrorSeconds: null })
+        {
+            yield return NotStored.WrongClocks;
+            // Releases before 0.10.0 included the time that was lost in temporary disturbances.
+            if (error > 0 && run.Periods is { } periods && periods.Disturbances.Any(one => IsDelay(one, periods.End)))
+                yield return NotStored.ScheduleError;
+        }
+
+        if (run.Health is not null) yield break;
+        yield return NotStored.Symptoms;
+        bool hasPipeline = run[PipelineMetrics.ChunkFaults.Name] is not null;
+        if (hasPipeline && run[CollectionWatch.Longest.Name] is null) yield return NotStored.CollectionStalls;
+        if (hasPipeline) yield return NotStored.ExecutionStalls;
+        if (hasPipeline && run is { Upgrade: null, Outages: null, Disruptions: null })
+            yield return NotStored.SealingStalls;
+        if (run.Upgrade is not null) yield return NotStored.RealStalls;
+        if (run.Divergence is not { Heights: not null }) yield return NotStored.StuckNodes;
+        yield return NotStored.NodesBehind;
+        if (!ScheduleDrift.IsStored(run)) yield return NotStored.ScheduleDrift;
+        yield return NotStored.ScheduleError;
+    }
+
+    /// <summary>Fills the gaps that a run's inputs can fill, once its plan is found.</summary>
+    public static RunRecord AddFromPlan(RunRecord record, RunSpec spec)
+    {
+        Measurement run = record.Measurement;
+        if (run.Gaps is []) return record;
+
+        Health health = run.Health!;
+        // Without disruptions, the time in fallback mode includes that in which the run began.
+        if (run.Lacks(NotStored.Causes) && spec.Protocol is { BeginsInFallback: true })
+            health = health with { Fallback = null };
+        if (run.Lacks(NotStored.WrongClocks) && health is { ScheduleError: { } error, End: { } end })
+            health = health with { HasWrongClocks = ScheduleWatch.IsOfClocks(spec, error, end) };
+        health = health with { RealTimeBlocks = health.RealTimeBlocks ?? RealTimeBlocks.Of(run, spec) };
+        return record with
+        {
+            Measurement = run with { Health = health, Gaps = [.. run.Gaps.Except([NotStored.WrongClocks])] },
+        };
+    }
+
+    /// <summary>Only 0.12.0 stored the worst two minutes. They matter if some transactions failed, but too few for a
+    /// symptom of the whole run.</summary>
+    private static bool MayHideBriefLoss(Health health) => health.WorstLoss is null && !LossSymptom.IsIn(health)
+        && (health.Fates?.Failed ?? health.UnsealedShare - (health.LateShare ?? 0)) > 0;
+
+    private static bool IsDelay(Disturbance one, SimTime end) => one is { IsTemporary: true, IsOfConsensus: true }
+        && !(one.Kind is DisturbanceKind.Fault && new Window(one.From, one.Until).LastsUntil(end));
+
+    /// <summary>Releases before 0.7.0 stored the number of repairs and, with the runbook, their total length.</summary>
+    private static IEnumerable<Outage> FindRepairs(Measurement run)
+    {
+        int outages = (int)(run[RecoveryMetrics.Outages.Name] ?? 0);
+        int count = outages > 0 ? outages : (int)(run[ScriptedRecoveries.Count.Name] ?? 0);
+        if (count == 0) return [];
+
+        double mean = (run[RecoveryMetrics.OutageTime.Name] ?? 0) / count;
+        return MergedStalls.Merge(run).Where(stall => stall is { Of: StalledStage.Sealing, From: not null })
+            .OrderBy(stall => outages > 0 ? Math.Abs(stall.Length.TotalSeconds - mean) : -stall.Length.TotalSeconds)
+            .Take(count).Select(stall => stall.During!.Value);
+    }
+
+    /// <summary>Releases before 0.7.0 stored which processes failed, and whether a bug crashed any.</summary>
+    private static IEnumerable<NodeCrashes> FindCrashes(Measurement run)
+    {
+        if (run[ChunkCrash.Kind.Name] is not > 1) return [];
+        return run.Starts.Where(start =>
+                start is { EndedBy: StopCause.Failure, IsManifest: false, Role: Role.Execution or Role.Verification })
+            .GroupBy(start => start.Node)
+            .Select(node => new NodeCrashes(node.Key, CrashCause.Bug, node.Count()));
+    }
+
+    /// <summary>Releases before 0.6.0 stored no health, and only the lengths of the longest stalls.</summary>
+    private static Health Before060(Measurement run, SimTime end)
+    {
+        Health health = HealthIndicators.Count(run) with { End = end };
+        if (run.Disruptions is null && run.Find(EpochMetrics.FallbackTime.Name) is { Value: > 0 } fallback)
+            health = health with { Fallback = fallback };
+        List<Stall> dated = MergedStalls.Merge(run with { Health = health });
+        return health with
+        {
+            Stalls = [.. FindLongestStalls(run).Where(stall => stall.Length >= EndedOutages.Shortest)
+                .Select(stall => stall with { From = FindStart(stall) })],
+        };
+
+        SimTime? FindStart(Stall stall) => stall.Of is StalledStage.Collection
+            ? SimTime.Zero + (run[CollectionWatch.Start.Name] is { } seconds ? DurationOf(seconds) : null)
+            : dated.Find(other => (other.Of, other.IsOpen) == (stall.Of, stall.IsOpen)
+                && Math.Abs((other.Length - stall.Length).TotalSeconds) < Agreement)?.From;
+    }
+
+    private static SimDuration DurationOf(double seconds) =>
+        new((long)Math.Round(seconds * SimDuration.NanosecondsPerSecond));
+
+    private static IEnumerable<Stall> FindLongestStalls(Measurement run)
+    {
+        if (run.Find(CollectionWatch.Longest.Name) is { } uncollected)
+            yield return Lasting(StalledStage.Collection, uncollected.Value, uncollected.Bound is not Bound.None);
+        // These records do not say which stall operators had to repair, and that one is a halt.
+        if (RecoveryMetrics.HasRecovered(run)) yield break;
+        (double finalization, double sealing) = (run.Outages, run.Disruptions) switch
+        {
+            ({ } stalls, _) => (stalls.Finalization.TotalSeconds, stalls.Sealing.TotalSeconds),
+            (null, null) => Before040(run),
+            _ => (0, 0),
+        };
+        yield return Lasting(StalledStage.Finalization, finalization, isOpen: false);
+        yield return Lasting(StalledStage.Sealing, sealing, isOpen: false);
+        if (run.Halted is null && run.Find(FinalizedChain.LongestGap.Name) is { Bound: Bound.AtLeast } gap
+            && gap.Value > finalization + 1) yield return Lasting(StalledStage.Finalization, gap.Value, isOpen: true);
+
+        static Stall Lasting(StalledStage of, double seconds, bool isOpen) =>
+            new(of, null, DurationOf(seconds), isOpen);
+    }
+
+    /// <summary>
+    /// The longest finalization and sealing stalls in a run stored before version 0.4.0. Without an upgrade, such a
+    /// record has only the longest finalization gap. Sealing stalls whenever finalization does, so a sealing stall
+    /// counts only if it exceeds the finalization outage by the minimum outage length.
+    /// </summary>
+    private static (double, double) Before040(Measurement run)
+    {
+        if (run.Upgrade is null)
+            return (run.Find(FinalizedChain.LongestGap.Name) is { Bound: Bound.None } gap ? gap.Value : 0, 0);
+        (double finalization, double sealing) = (Longest("finality"), Longest("sealing"));
+        double minute = EndedOutages.Shortest.TotalSeconds;
+        return (finalization, sealing - (finalization < minute ? 0 : finalization) < minute ? 0 : sealing);
+
+        double Longest(string layer) => run.Upgrade.Layers
+            .Where(one => one.Name == layer).SelectMany(one => one.Standstills)
+            .Max(stall => (stall.Until - stall.From)?.TotalSeconds) ?? 0;
+    }
+}

@@ -1,0 +1,43 @@
+namespace FlowSim.Scenarios.Checking;
+
+/// <summary>Lets the checks of every release join today's pools.</summary>
+internal static class HistoryMigration
+{
+    /// <summary>Gives every set of a history the hashes of its inputs and expectations.</summary>
+    /// <param name="stored">The checks in the order in which they ran.</param>
+    public static PastCheck[] Migrate(PastCheck[] stored)
+    {
+        ILookup<string, HistoryEntry.Checked> byText = stored.Select(check => check.Stored).Where(HasRunInputs)
+            .SelectMany(TextHashes, (check, hash) => (Hash: hash, Check: check))
+            .ToLookup(one => one.Hash, one => one.Check);
+        return [.. stored.Select(check => check with { Stored = WithRunInputs(check.Stored, byText) })];
+    }
+
+    /// <summary>Gives a new check an earlier one's hash of the text if only the order of keys differs, since checks of
+    /// 0.3.0 have no other hash.</summary>
+    public static HistoryEntry.Checked KeepHash(
+        HistoryEntry.Checked check, IEnumerable<HistoryEntry.Checked> earlier) =>
+        earlier.FirstOrDefault(one => one.SortedInputs?.Equals(check.SortedInputs) is true) is { } same
+            ? check with { Inputs = same.Inputs }
+            : check;
+
+    private static bool HasRunInputs(HistoryEntry.Checked check) => check.Sets.All(set => set.RunInputs is not null);
+
+    private static IEnumerable<string> TextHashes(HistoryEntry.Checked check) =>
+        check.SortedInputs is { } sorted ? [check.Inputs, sorted] : [check.Inputs];
+
+    /// <summary>Releases before 0.11.0 hashed only a scenario's text. Their checks take the hashes of a later check
+    /// with the same text, and so stay in its pools through later edits. Without one, the text stands for the inputs.
+    /// </summary>
+    private static HistoryEntry.Checked WithRunInputs(
+        HistoryEntry.Checked check, ILookup<string, HistoryEntry.Checked> byText)
+    {
+        if (HasRunInputs(check)) return check;
+        HistoryEntry.Checked? later = TextHashes(check).SelectMany(hash => byText[hash]).FirstOrDefault();
+        return check with { Sets = [.. check.Sets.Select(Completed)] };
+
+        HistoryEntry.OfSet Completed(HistoryEntry.OfSet set) => later?.Find(set.Set) is { } same
+            ? set with { RunInputs = same.RunInputs, Expectations = same.Expectations }
+            : set with { RunInputs = $"{check.Inputs} {set.Set}" };
+    }
+}

@@ -1,0 +1,29 @@
+using static FlowSim.Scenarios.StoredReading;
+
+namespace FlowSim.Scenarios;
+
+/// <summary>How the release whose runs are being read planned a file differently from this one.</summary>
+/// <remarks>A stored plan has the scenario file, which passes through today's planner again. So a change to what an
+/// existing file plans, such as a new default, needs an entry here. None holds when runs are simulated.</remarks>
+internal static class OldPlanning
+{
+    /// <summary>No hash of today's inputs gives the run ids of the first two releases.</summary>
+    public static bool HasUnknownRunIds => Release < new Version(0, 1, 0, 3);
+
+    /// <summary>Release 0.2.0 used the schedule for short rollouts at every rollout length. It also ended the
+    /// observation window at a time instead of a height, drew affected chunks by block id, and under <c>rolling</c>
+    /// fixed a height from which the new rules were correct.</summary>
+    public static bool HasFirstStudies => Release == new Version(0, 2, 0);
+
+    /// <summary>The times at which nodes join ignored that the first epoch may have its own length.</summary>
+    public static bool IgnoresFirstEpochLength => Release < new Version(0, 4, 0);
+
+    /// <summary>Pasted flags that are no timing parameters had no effect.</summary>
+    public static bool IgnoresRoleFlags => Release < new Version(0, 5, 0);
+
+    /// <summary>Studies must be planned again from their files.</summary>
+    public static bool StoredNoPlans => Release < new Version(0, 5, 0);
+
+    /// <summary>A script's default length left no time to judge the schedule.</summary>
+    public static bool EndsScriptsEarly => Release == new Version(0, 10, 0);
+}

@@ -1,0 +1,18 @@
+using System.Text.Json.Nodes;
+
+namespace FlowSim.Scenarios.Records;
+
+/// <summary>Reads the stored plans of every release as today's.</summary>
+internal static class PlanMigration
+{
+    /// <summary>A plan's JSON in today's format; null for an unknown format.</summary>
+    public static string? Migrate(string format, string json)
+    {
+        if (format is not "flowsim-plan/1") return format is StoredPlan.Format ? json : null;
+
+        // It is the last release with this format. StoredReading knows the others by their builds.
+        JsonNode plan = JsonNode.Parse(json)!;
+        plan["release"] = "0.12.0";
+        return plan.ToJsonString();
+    }
+}

@@ -1,0 +1,105 @@
+using System.Text.Json.Nodes;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Scenarios.Records;
+
+/// <summary>Reads the run records of every release as today's, each with a list of what it lacks.</summary>
+/// <remarks>Releases up to 0.12.0 added members without changing the format's number. So only here does a missing
+/// member tell which release wrote a record.</remarks>
+internal static class RecordMigration
+{
+    /// <summary>The format of shard files up to 0.12.0.</summary>
+    public const string FirstShards = "flowsim-shard/1";
+
+    private const string First = "flowsim-run/1", UpTo0120 = "flowsim-run/3";
+
+    /// <summary>Parses a record file.</summary>
+    /// <param name="key">The scenario, set and seed for a record that does not store its own.</param>
+    /// <exception cref="InvalidDataException">The bytes are damaged or of an unknown format.</exception>
+    public static RunRecord Read(byte[] bytes, RunKey key) => RecordText.Read(bytes, key, format => format switch
+    {
+        First => Complete(FirstRecord.Read(JsonNode.Parse(bytes)!.AsObject())),
+        UpTo0120 => Complete(MigrateRows(JsonNode.Parse(bytes)!).Deserialize(RecordJson.Default.RunJson)!.Record(key)),
+        _ => null,
+    });
+
+    /// <summary>Decodes a run of a shard file.</summary>
+    public static RunRecord Read(StoredRun run, RunKey key)
+    {
+        if (run.Layout is not FirstShards) return run.Format.Read(run.Id, run.Packed, key);
+        JsonNode json = MigrateRows(JsonNode.Parse(PackedRun.Unpacked(run.Packed))!);
+        return Complete(run.Format.Read(run.Id, json.Deserialize(RecordJson.Default.JsonElement), key));
+    }
+
+    /// <summary>The text of a record with today's rows, so that it can be compared with one of this build.</summary>
+    public static string MigrateText(string record)
+    {
+        JsonNode json = JsonNode.Parse(record)!;
+        return (string?)json["format"] is UpTo0120 ? MigrateRows(json).ToJsonString() : record;
+    }
+
+    /// <summary>Gives a run of a release up to 0.12.0 today's values and health, and lists its gaps.</summary>
+    public static Measurement Complete(Measurement stored, SimTime end)
+    {
+        Measurement run = stored;
+        // Releases before 0.9.0 stored this 0 for a schedule that they did not judge.
+        if (run[ScheduleDrift.OffSchedule.Name] is 0 && run[ScheduleDrift.Drift.Name] is null)
+            run = run with { Values = [.. run.Values.Where(value => value.Name != ScheduleDrift.OffSchedule.Name)] };
+        run = run.WithoutUnobservedZeros();
+        return run with
+        {
+            Health = HealthMigration.Migrate(run, end),
+            Gaps = [.. FindGaps(run), .. HealthMigration.FindGaps(run)],
+        };
+    }
+
+    private static RunRecord Complete(RunRecord record) =>
+        record with { Measurement = Complete(record.Measurement, new SimTime(record.EndedAtNanoseconds)) };
+
+    private static JsonNode MigrateRows(JsonNode run)
+    {
+        Lengthen(run["disruptions"]);
+        // A last number of the load served only the readers of releases before 0.11.0.
+        if (run["health"]?["load"] is JsonArray load) load.RemoveAt(6);
+        if (run["periods"] is not JsonArray periods) return run;
+
+        // This flag ordered columns. The seconds to catch up were written only if there were any.
+        periods.RemoveAt(6);
+        if (periods.Count == 7) periods.Add((JsonNode?)null);
+        return run;
+    }
+
+    /// <summary>Rows before 0.11.0 lack the faults and the disruptions of execution, and later ones a flag.</summary>
+    private static void Lengthen(JsonNode? disruptions)
+    {
+        foreach (JsonArray row in disruptions?.AsArray().Select(one => one!.AsArray()) ?? [])
+        {
+            JsonNode?[] added = [nameof(FaultKinds.None), null, false];
+            foreach (JsonNode? cell in added[(row.Count - 12)..]) row.Add(cell);
+            Lengthen(row[13]);
+        }
+    }
+
+    private static IEnumerable<NotStored> FindGaps(Measurement run)
+    {
+        if (run is { Upgrade: not null, Divergence: null }) yield return NotStored.DivergenceCases;
+        if (run.Divergence?.Cases.Any(one => one.Group is null) is true) yield return NotStored.CaseStates;
+        if (run.Views.Rows is [_, ..] rows && rows.All(row => row.Timeouts is null))
+            yield return NotStored.ControllerTerms;
+        if (run.Disruptions is null) yield return NotStored.Causes;
+        if (run.Disruptions is null && run[BlockShares.Min.Name] is null) yield return NotStored.BlockShares;
+        if (run.Budget is null && run[PipelineMetrics.Unsealed.Name] is not null) yield return NotStored.LatencyBudget;
+        if (run.Periods is null) yield return NotStored.Periods;
+        if (MixesInUnfinished(run)) yield return NotStored.UnfinishedWaits;
+    }
+
+    /// <summary>Curves before 0.11.0 have the unfinished waits among the others, at their age.</summary>
+    private static bool MixesInUnfinished(Measurement run)
+    {
+        if (WaitCurve.Of(run.Periods?.Curves, LatencyKind.ToFinality) is not { Unfinished: null }) return false;
+        return run[PipelineMetrics.Unsealed.Name] > 0
+            || run.Periods!.Values.Any(one => one is { Bound: not Bound.None, Name: not RunPeriods.RecoveryLength });
+    }
+}

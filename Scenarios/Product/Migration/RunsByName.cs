@@ -1,0 +1,58 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Oracles;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Records;
+using FlowSim.Specs;
+
+namespace FlowSim.Scenarios.Upkeep;
+
+/// <summary>Finds the planned runs of the first two releases by scenario, set and seed, as their ids are unknown.
+/// </summary>
+internal static class RunsByName
+{
+    /// <summary>The ids of a scenario's runs. Empty if a record shows that the file was edited, or if several records
+    /// could be the same planned run.</summary>
+    public static IEnumerable<(UInt128 Id, RunKey Key)> Match(StoredBuild build, OlderNames names, PlannedRun[] plan)
+    {
+        if (!OldPlanning.HasUnknownRunIds) return [];
+        ILookup<RunKey, RunRecord> named = build.Records.SelectMany(names.Of, (record, key) => (record, key))
+            .ToLookup(one => one.key, one => one.record);
+        List<(UInt128, RunKey)> found = [];
+        foreach (PlannedRun run in plan.Where(run => named.Contains(run.Key)))
+        {
+            RunRecord[] fitting = [.. named[run.Key].Where(record => Fits(record, run)).DistinctBy(one => one.Digest)];
+            if (fitting is not [var only]) return [];
+            found.Add((RunId.Short(only.Id), run.Key));
+        }
+
+        return found;
+    }
+
+    private static bool Fits(RunRecord record, PlannedRun planned)
+    {
+        (Measurement run, RunSpec spec) = (record.Measurement, planned.Spec);
+        return (run.Starts.Count > 0) == (spec.Upgrade is not null)
+            && (run[PipelineMetrics.ChunkFaults.Name] is not null) == (spec.Pipeline is not null)
+            && HasLength(record, spec.Stop) && HasLeaders(run, spec);
+    }
+
+    /// <summary>A run ends at its last view or at its time, unless it was given up after a halt.</summary>
+    private static bool HasLength(RunRecord record, StopCondition stop)
+    {
+        if (record.Measurement.Halted is not null) return record.HighestView < stop.View.Value;
+        return record.EndedAtNanoseconds == stop.Time.Nanoseconds ? record.HighestView <= stop.View.Value
+            : record.HighestView == stop.View.Value && record.EndedAtNanoseconds < stop.Time.Nanoseconds;
+    }
+
+    /// <summary>The leaders follow from the seed, the nodes, their weights and the epochs. The first release stored
+    /// their numbers, and both stored none for a view without a proposal.</summary>
+    private static bool HasLeaders(Measurement run, RunSpec spec)
+    {
+        if (spec.ChoosesLeaders) return false;
+        NodeDirectory nodes = new(spec);
+        return run.Views.Rows.Where(row => double.IsFinite(row.PublishedSeconds)).All(row =>
+            nodes.LeaderOf(new View(row.View)) is not { } leader || row.Leader == nodes.NameOf(leader)
+            || row.Leader == leader.Index.ToString(CultureInfo.InvariantCulture));
+    }
+}

@@ -1,0 +1,45 @@
+using System.Threading;
+
+namespace FlowSim.Scenarios;
+
+/// <summary>The scope in which scenario files are read to evaluate a release's stored runs, and not to simulate.
+/// </summary>
+internal static class StoredReading
+{
+    /// <summary>The release of this build, which new plans, baselines and histories name.</summary>
+    public static readonly Version Current = new(Build.Version);
+
+    /// <summary>The releases that named themselves in no stored file, by a prefix of their <see cref="Build.Hash"/>.
+    /// Three were called 0.1.0.</summary>
+    private static readonly (string Hash, string Release)[] Unnamed =
+    [
+        ("4840ea", "0.1.0.1"), ("ffec01", "0.1.0.2"), ("f2f027", "0.1.0.3"), ("ec39e3", "0.2.0"), ("ea8233", "0.3.0"),
+        ("264b45", "0.4.0"), ("82e6f5", "0.5.0"), ("a29d74", "0.6.0"), ("47a798", "0.7.0"), ("a7dae4", "0.8.0"),
+        ("92149e", "0.9.0"), ("182990", "0.10.0"), ("8f4364", "0.11.0"), ("82f3c1", "0.12.0"),
+    ];
+
+    private static readonly AsyncLocal<Version?> Ambient = new();
+
+    /// <summary>Whether the scope is open. A file may then name rules that this program lacks.</summary>
+    public static bool IsActive => Ambient.Value is not null;
+
+    /// <summary>The release that stored the runs; outside the scope, the current one.</summary>
+    public static Version Release => Ambient.Value ?? Current;
+
+    /// <param name="build">The hash of the build that stored the runs.</param>
+    /// <param name="named">The release that the build's plans name; null without plans.</param>
+    public static T Of<T>(string build, Func<T> read, Version? named = null)
+    {
+        Version? before = Ambient.Value;
+        Ambient.Value = Unnamed.Where(one => build.StartsWith(one.Hash, StringComparison.Ordinal))
+            .Select(one => new Version(one.Release)).FirstOrDefault(named ?? Current);
+        try
+        {
+            return read();
+        }
+        finally
+        {
+            Ambient.Value = before;
+        }
+    }
+}
