@@ -45,7 +45,7 @@ internal static class Signatures
             @"\nScenario \S+ of .*, by flowsim .*\n\z", @"\A\S+: .*\n\n((.+\n\n)*## Answer\n|Error: |[\d,]+ nodes\b)",
             @"\A.* \(\d+ seeds?\b.*\)\n\n\| (set|metric) ", @"\A### .+(\.ya?ml: |: .*\.baseline\b)",
             @"\n- ((Written by|Simulated with) flowsim \d|If the simulation was interrupted, repeat the command)",
-            @"\A<!-- Written by `flowsim docs`",
+            @"\A# .*\n\n\*\*This runbook is a draft: .* FlowSim's runbooks ", @"\A<!-- Written by `flowsim docs`",
             // The first release's reports have no footer.
             @"\A\S+: (scoreboard|divergence by class of start|.*\n\n\|.*\| probability \[95 %\] )",
         ],
@@ -101,7 +101,7 @@ internal static class Signatures
         // A copy of the user's scenario file, in the user's encoding.
         "accepted.yaml" => file.Directory!.EnumerateDirectories().Any(folder => folder.Name is "nights" or "history")
             && File.ReadAllText(file.FullName).Contains("scenarios"),
-        // A runbook that needs no simulation names no build.
+        // An early release's runbook names neither FlowSim nor its build, unless it was simulated.
         "brief.md" or "brief-draft.md" => Regex.IsMatch(ends, @"\A# (Up|Down)grade to \S+( on .* UTC)?\n\n")
             && HasOwn(Path.ChangeExtension(file.FullName, ".html")),
         // Up to 0.12.0, 'fit' wrote the profiles of its scenario files without a heading.

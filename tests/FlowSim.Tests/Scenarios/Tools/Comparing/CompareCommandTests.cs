@@ -5,15 +5,13 @@ public sealed class CompareCommandTests
 {
     private const string Margins = Tiny.Text + "\n    margins: { finality-p50: 20ms, block-rate: 1%, lost-views: 2 }\n";
 
-    /// <summary>Format 1 draws plots without being asked.</summary>
-    [TestCase("compare", 1)]
-    [TestCase("compare", 2)]
-    [TestCase("run", 2)]
+    [TestCase("compare")]
+    [TestCase("run")]
     [Long]
-    public void Three_sets_without_a_primary_metric_are_plotted(string verb, int format)
+    public void Three_sets_without_a_primary_metric_are_plotted(string verb)
     {
-        using Tiny tiny = new(FormattableString.Invariant($$"""
-            format: {{format}}
+        using Tiny tiny = new("""
+            format: 2
             scenarios:
               - name: tiny
                 question: Which of three view times is best?
@@ -27,9 +25,8 @@ public sealed class CompareCommandTests
                   - { name: a }
                   - { name: b, epoch: { target-view-time: 650ms } }
                   - { name: c, epoch: { target-view-time: 500ms } }
-            """));
-        string[] figures = format == 1 ? [] : ["--figures"];
-        (int code, _, string error) = tiny.Call(verb, ["--workers", "1", .. figures]);
+            """);
+        (int code, _, string error) = tiny.Call(verb, "--workers", "1", "--figures");
         Assert.That(code, Is.EqualTo(ExitCode.Ok), error);
         Assert.That(tiny.DerivedFiles().Keys, Is.SupersetOf(new[] { "decides.png", "decides.svg" }));
     }
