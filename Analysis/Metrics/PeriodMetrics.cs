@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Metrics;
 

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;

@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
-using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report.Page;
 

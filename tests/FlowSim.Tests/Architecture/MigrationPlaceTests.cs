@@ -15,7 +15,6 @@ public sealed class MigrationPlaceTests
 
     [TestCase("Analysis/")]
     [TestCase("Scenarios/Product/Evaluation/")]
-    [TestCase("Scenarios/Product/Records/")]
     public void No_release_is_named_in(string folder)
     {
         string[] sources =

@@ -28,6 +28,10 @@ internal static class AnnouncedChanges
         @"^first/\w+/(runs|compare)\.csv: the column ",
         @"^first/\w+/views\.csv: row \S+ #1, leader: ",
         @"^first/\w+/[\w-]+\.(png|svg): the file is missing",
+
+        // It is judged like a file of format 2, so its halt fails and hides the latency that it expects.
+        @"^run first\.yaml: exit code 1 instead of 0 ",
+        @"^first/halted/result\.json: \S*\.(status|exitCode|missed|bounds\[0\]\.(verdict|cause|censoring)): ",
     ];
 
     public static bool Has(string change) =>

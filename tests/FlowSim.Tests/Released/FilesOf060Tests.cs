@@ -9,7 +9,7 @@ public sealed class FilesOf060Tests
     private const string Build060 = "a29d74";
 
     [Long]
-    [TestCase("nightly", "rates", "healthy")]
+    [TestCase("nightly", "healthy")]
     [TestCase("studies", "bugs", "late")]
     public void A_bundle_gives_every_table_and_result_without_its_scenario_file(string file, params string[] scenarios)
     {
@@ -18,6 +18,21 @@ public sealed class FilesOf060Tests
         File.Delete(then.PathOf($"un/{file}.yaml"));
         string folder = Opened(then, "un/results", Build060);
         foreach (string scenario in scenarios) AssertReleasedReports(then, $"{file}/{scenario}", folder);
+    }
+
+    /// <summary>That release counted unsealed transactions from 20% of a run's, and one run has 12%.</summary>
+    [Test, Long]
+    public void A_bundle_with_rates_gains_one_symptom_and_keeps_its_other_values()
+    {
+        using Release then = new(Release.Eighth);
+        string now = Path.Combine(Unpacked(then, "nightly", Build060), "rates");
+        string released = then.PathOf("results/nightly/rates");
+
+        Assert.That(Changes("runs.csv"), Has.Exactly(1).Items.And.All.Contains("symptoms"));
+        Assert.That(Changes("arms.csv").Concat(Changes("divergence-rates.csv")), Is.Empty);
+
+        IEnumerable<string> Changes(string table) => Kept.CsvChanges(File.ReadAllText(Path.Combine(released, table)),
+            File.ReadAllText(Path.Combine(now, table)), "file", "program");
     }
 
     [Test, Long]

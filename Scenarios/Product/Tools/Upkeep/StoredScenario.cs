@@ -84,7 +84,7 @@ internal sealed class StoredScenario
         (variants[0].Strata, stored.Designs.GetValueOrDefault(stored.Name)?.Strata) is ({ } own, { } then)
         && !then.IsLike(StoredDesign.Sample.Of(own));
 
-    /// <summary>The plan to store for a release that stored none; null if it is stored, or if runs are missing.</summary>
+    /// <summary>The plan that was made again; null if it is stored, or if runs are missing.</summary>
     public StoredPlan? PlanToStore(OlderNames names) => Stored is not null
         || Runs.Others.Prepend(Runs).Any(there => there.Completed.Count + there.Failures.Count < there.Planned) ? null
         : StoredPlan.Of(file, variants[0].Name, records.Select(run => (run.Value.Id, run.Key)),

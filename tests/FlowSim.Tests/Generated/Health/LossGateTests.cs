@@ -43,7 +43,7 @@ public sealed class LossGateTests
         Measurement healthy = Measured("duration: 50s");
         Measurement run = With(ofRun, failedOf120);
         foreach (Measurement[] set in (Measurement[][])[[run], [run, healthy, healthy], [run, With(0.9, 100)]])
-            Assert.That(Symptoms.InSet(run with { SetDrifts = ScheduleSymptom.IsShared(set) }).Any(), Is.EqualTo(isSymptom));
+            Assert.That(Symptoms.Of(set).Any(one => one.Runs.Contains(run)), Is.EqualTo(isSymptom));
 
         Measurement With(double unsealed, int failed) => healthy with
         {
