@@ -1,4 +1,3 @@
-using FlowSim.Specs;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Released;

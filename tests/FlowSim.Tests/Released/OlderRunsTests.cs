@@ -1,4 +1,3 @@
-using System.Reflection;
 using System.Text.Json.Nodes;
 using FlowSim.Tests.Documentation;
 using FlowSim.Tests.Scenarios;
