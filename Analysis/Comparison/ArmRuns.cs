@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Comparison;
 /// <param name="Runs">The runs that have a result.</param>
 /// <param name="Planned">The number of planned runs.</param>
 /// <param name="Drawback">A known disadvantage, independent of the runs; null for none.</param>
-public sealed record ArmRuns(string Name, IReadOnlyList<Measurement> Runs, int Planned, string? Drawback = null)
+internal sealed record ArmRuns(string Name, IReadOnlyList<Measurement> Runs, int Planned, string? Drawback = null)
 {
     /// <summary>The arm's nodes, if a condition overrides the scenario's nodes.</summary>
     public IReadOnlyList<NodeSpec>? Nodes { get; init; }

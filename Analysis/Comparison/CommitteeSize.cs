@@ -4,7 +4,7 @@ namespace FlowSim.Analysis.Comparison;
 
 /// <summary>The node counts of a parameter set.</summary>
 /// <param name="Settings">A label for the set's other overrides; empty for none.</param>
-public sealed record CommitteeSize(string Set, int ConsensusNodes, string Settings)
+internal sealed record CommitteeSize(string Set, int ConsensusNodes, string Settings)
 {
     /// <summary>The counts of all roles.</summary>
     internal NetworkSize Nodes { get => field with { Consensus = ConsensusNodes }; init; }

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Comparison;
 /// <summary>A scenario's criteria for comparing its parameter sets.</summary>
 /// <param name="Decides">The primary metrics, named in advance; may be empty.</param>
 /// <param name="Margins">Equivalence margins that override the defaults, by metric.</param>
-public sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictionary<string, Margin> Margins)
+internal sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictionary<string, Margin> Margins)
 {
     public static readonly Criteria Usual = new([], new Dictionary<string, Margin>());
 

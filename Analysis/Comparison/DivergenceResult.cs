@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Comparison;
 /// <param name="Window">The observation window, in which divergence is counted.</param>
 /// <param name="Nodes">The size of the network.</param>
 /// <param name="Arms">What is compared: strategies, cells or parameter sets. At least one.</param>
-public sealed record DivergenceResult(
+internal sealed record DivergenceResult(
     string Scenario, DivergenceWindow Window, int Nodes, IReadOnlyList<DivergenceArm> Arms)
 {
     /// <summary>What nodes and starts are counted per: <c>upgrade</c>, or <c>run</c> if a run has several.</summary>
@@ -65,7 +65,7 @@ public sealed record DivergenceResult(
 /// <param name="Exposed">Distinct nodes that used the wrong rules in the window, with or without effect.</param>
 /// <param name="Kinds">The rate of each case kind (restart, upgrade, ...) that occurred in the window.</param>
 /// <param name="TimesToDetection">Seconds for each divergence in the window, censored where it went undetected.</param>
-public sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Exposed, IReadOnlyList<KindRate> Kinds,
+internal sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Exposed, IReadOnlyList<KindRate> Kinds,
     IReadOnlyList<Bounded> TimesToDetection)
 {
     /// <summary>

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Comparison;
 /// The observation window (or divergence window): the period of a run in which divergence is counted. It does not
 /// depend on the run's duration.
 /// </summary>
-public sealed record DivergenceWindow(SimTime From, SimTime Until)
+internal sealed record DivergenceWindow(SimTime From, SimTime Until)
 {
     /// <summary>
     /// The follow-up: the minimum time to observe a node after an event such as a restart. It suffices to catch up on a

@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Comparison;
 
 /// <summary>An event rate, such as diverged restarts among all restarts, or halted runs among all runs.</summary>
 /// <param name="Rate">The ratio with its 95% confidence interval, clustered by run; null if the total is 0.</param>
-public sealed record Frequency(int Events, int Total, Estimate? Rate)
+internal sealed record Frequency(int Events, int Total, Estimate? Rate)
 {
     /// <summary>
     /// The number of nodes or runs in which the event had not occurred when their observation ended. If nonzero, the

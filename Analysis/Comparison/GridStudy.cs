@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Comparison;
 /// <summary>A row of a <c>GridStudy</c>: an event to test, and which process starts are counted.</summary>
 /// <param name="Class">The category of process starts to count; null for all that are <c>IsNotable</c>.</param>
 /// <param name="Nodes">The nodes whose starts count; null for all.</param>
-public sealed record GridCase(string Name, RejoinClass? Class, IReadOnlySet<string>? Nodes = null);
+internal sealed record GridCase(string Name, RejoinClass? Class, IReadOnlySet<string>? Nodes = null);
 
 /// <summary>
 /// A table of results for each upgrade strategy and case (event to test), at several sensitivities (fractions of chunks
@@ -19,7 +19,7 @@ public sealed record GridCase(string Name, RejoinClass? Class, IReadOnlySet<stri
 /// <param name="Seeds">Runs planned per cell.</param>
 /// <param name="Cells">The cells, ordered by strategy, then case, then sensitivity.</param>
 /// <param name="Scoreboard">The scores, ordered by criterion, then strategy.</param>
-public sealed record GridStudy(
+internal sealed record GridStudy(
     string Scenario, IReadOnlyList<string> Strategies, IReadOnlyList<GridCase> Cases,
     IReadOnlyList<double> Sensitivities, Role? Role, int Seeds, IReadOnlyList<GridCell> Cells,
     IReadOnlyList<GridScore> Scoreboard)
@@ -40,14 +40,14 @@ public sealed record GridStudy(
 }
 
 /// <summary>A limit that the runs of one grid row must meet.</summary>
-public sealed record GridCondition(string Case, Limit Outcome);
+internal sealed record GridCondition(string Case, Limit Outcome);
 
 /// <summary>A strategy's result for one scoreboard criterion.</summary>
 /// <param name="Conditions">A seed meets the criterion if all of these hold.</param>
 /// <param name="Met">Seeds that meet the criterion.</param>
 /// <param name="Seeds">Seeds with a result for every case that the criterion uses.</param>
 /// <param name="Planned">Planned seeds.</param>
-public sealed record GridScore(
+internal sealed record GridScore(
     string Criterion, IReadOnlyList<GridCondition> Conditions, string Strategy, int Met, int Seeds, int Planned)
 {
     /// <summary>
@@ -90,4 +90,4 @@ public sealed record GridScore(
 /// <summary>The time that the network lost to an upgrade, in one metric.</summary>
 /// <param name="Mean">The mean over runs.</param>
 /// <param name="More">The excess over the strategy's first grid row, paired by seed; null in that row.</param>
-public sealed record GridLoss(MetricDefinition Metric, Estimate? Mean, Estimate? More);
+internal sealed record GridLoss(MetricDefinition Metric, Estimate? Mean, Estimate? More);

@@ -4,7 +4,7 @@ using FlowSim.Analysis.Metrics;
 namespace FlowSim.Analysis.Comparison;
 
 /// <content>The verdicts on the share of runs with a divergence.</content>
-public sealed partial record JudgedStudy
+internal sealed partial record JudgedStudy
 {
     /// <summary>Compares all pairs of sets in that share. Unless it is a primary metric, it has families of its own,
     /// and so changes no other p-value.</summary>

@@ -3,7 +3,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-public sealed partial record JudgedStudy
+internal sealed partial record JudgedStudy
 {
     /// <summary>Withholds the verdicts that would mislead, and marks the pairs that no test can rank.</summary>
     private static JudgedMetric[] Reserved(JudgedMetric[] judged, Study study, SetOfRuns[] sets, Criteria criteria)

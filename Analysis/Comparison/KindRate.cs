@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Comparison;
 /// <param name="Censored">Counted cases that might still have diverged. With any, the rate is a lower bound.</param>
 /// <param name="Uncounted">Events in the window that the rate leaves out: the node had diverged before, or processed no
 /// block.</param>
-public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, int Uncounted)
+internal sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, int Uncounted)
 {
     /// <summary>The number of events (such as restarts) that the rate excludes because their node is stuck.</summary>
     internal int Stuck { get; init; }

@@ -13,7 +13,7 @@ namespace FlowSim.Analysis.Comparison;
 /// <param name="Probability">The share of runs that met the outcome; null without runs.</param>
 /// <param name="Median">The median over runs with the metric. It uses absolute values if the outcome does, so early and
 /// late runs do not cancel.</param>
-public sealed record MapCell(
+internal sealed record MapCell(
     string X, string Y, int Runs, int Met, int Unmeasured, int LeftOut, Estimate? Probability, Estimate? Median)
 {
     /// <summary>Counted runs in which finalization or sealing halted.</summary>
@@ -59,7 +59,7 @@ public sealed record MapCell(
 /// <param name="Xs">Levels of the first factor.</param>
 /// <param name="Ys">Levels of the second factor.</param>
 /// <param name="Cells">All pairs: by level of the second factor, then of the first.</param>
-public sealed record MapStudy(
+internal sealed record MapStudy(
     string Scenario, string XName, string YName, IReadOnlyList<string> Xs, IReadOnlyList<string> Ys,
     Limit Outcome, IReadOnlyList<MapCell> Cells)
 {

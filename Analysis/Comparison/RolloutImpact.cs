@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Comparison;
 /// The periods before and after a rollout that are compared. They follow from the rollout's schedule and the
 /// observation window, not from the run's duration, and are aligned to <see cref="PerformanceBin.Width"/>.
 /// </summary>
-public sealed record ImpactPeriods(SimTime BeforeFrom, SimTime BeforeUntil, SimTime AfterFrom, SimTime AfterUntil)
+internal sealed record ImpactPeriods(SimTime BeforeFrom, SimTime BeforeUntil, SimTime AfterFrom, SimTime AfterUntil)
 {
     /// <summary>
     /// Extra time in a default observation window, so that a slower release can clear the backlog from its restarts.
@@ -34,7 +34,7 @@ public sealed record ImpactPeriods(SimTime BeforeFrom, SimTime BeforeUntil, SimT
 /// <summary>One measure before and after a rollout: medians over runs of each run's mean in the period.</summary>
 /// <param name="Name">One of the names in <see cref="RolloutImpact"/>.</param>
 /// <param name="Change">After minus before, paired by run.</param>
-public sealed record MeasureImpact(string Name, Estimate Before, Estimate After, Estimate Change)
+internal sealed record MeasureImpact(string Name, Estimate Before, Estimate After, Estimate Change)
 {
     /// <summary>The highest mean between the two periods, when nodes restart; null unless transactions are timed.
     /// </summary>
@@ -44,7 +44,7 @@ public sealed record MeasureImpact(string Name, Estimate Before, Estimate After,
 /// <summary>How a faster or slower release changed finalization time and sealing lag in one arm.</summary>
 /// <param name="Measures">Empty if no run can be compared. Sealing lag is omitted if execution and sealing are not
 /// simulated.</param>
-public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureImpact> Measures)
+internal sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureImpact> Measures)
 {
     public const string Finality = "finalization-time";
 

@@ -5,7 +5,7 @@ using FlowSim.Analysis.Metrics;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>What halted in a run, and whether it resumed.</summary>
-public enum HaltKind : byte
+internal enum HaltKind : byte
 {
     /// <summary>Finalization halted, because consensus nodes found two conflicting sealable results.</summary>
     ExecutionFork,
@@ -37,7 +37,7 @@ public enum HaltKind : byte
 /// A run's halt of finalization or sealing. It was ongoing when the run ended or the observation window closed, or
 /// operators repaired it.
 /// </summary>
-public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
+internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
 {
     /// <summary>Its entry in the run's list of stalls; null unless it was found in a run.</summary>
     internal RunStall? Stall { get; private init; }
@@ -157,7 +157,7 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
 /// <param name="Name">The layer: finality, execution or sealing.</param>
 /// <param name="Resumed">The longest stall of each run whose stalls all ended; adjacent stalls are merged.</param>
 /// <param name="Unresolved">Runs that ended during a stall.</param>
-public sealed record LayerStalls(string Name, IReadOnlyList<SimDuration> Resumed, int Unresolved)
+internal sealed record LayerStalls(string Name, IReadOnlyList<SimDuration> Resumed, int Unresolved)
 {
     internal static LayerStalls Of(string name, IEnumerable<LayerCourse> runs, DivergenceWindow window)
     {

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Comparison;
 /// <param name="Limit">The limit on a value or a difference.</param>
 /// <param name="Than">The set whose value is subtracted first, paired by seed; null for none.</param>
 /// <param name="In">The conditions under which the limit applies; empty for all, including the base case.</param>
-public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> In)
+internal sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> In)
 {
     /// <summary>
     /// Conditions under which the limit is not checked separately, because the metric is already a probability-weighted

@@ -5,7 +5,7 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>The runs of one parameter set, in the order given.</summary>
-public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
+internal sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
 {
     /// <summary>
     /// The execution pause assumed when a run's configuration is unknown. It matches a height-coordinated upgrade with

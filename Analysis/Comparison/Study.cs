@@ -4,13 +4,13 @@ using FlowSim.Analysis.Metrics;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>One metric over all sets, the baseline first.</summary>
-public sealed record MetricComparison(MetricDefinition Metric, IReadOnlyList<SetFigure> Sets);
+internal sealed record MetricComparison(MetricDefinition Metric, IReadOnlyList<SetFigure> Sets);
 
 /// <summary>The estimates for the parameter sets of one scenario; the first set is the baseline.</summary>
 /// <param name="Sets">Names of the sets in the order given.</param>
 /// <param name="Seeds">Distinct seeds.</param>
 /// <param name="Metrics">Every metric of the catalogue, measured or not.</param>
-public sealed record Study(
+internal sealed record Study(
     string Scenario, IReadOnlyList<string> Sets, int Seeds, IReadOnlyList<MetricComparison> Metrics)
 {
     /// <summary>Estimates every metric for each set of one scenario.</summary>

@@ -48,10 +48,10 @@ public sealed record TimeCompression(int Factor)
     public IReadOnlyList<TimedFigure> Marked => [.. Enum.GetValues<TimedFigure>().Except(Withheld)];
 
     /// <summary>The real time that a simulated one stands for on the operators' schedule.</summary>
-    public SimTime RealTime(SimTime simulated) => RunClock.OnSchedule(simulated, Factor);
+    internal SimTime RealTime(SimTime simulated) => RunClock.OnSchedule(simulated, Factor);
 
     /// <summary>Converts every point in time in a result from simulated to real time.</summary>
-    public DivergenceResult InRealTime(DivergenceResult result) => result with
+    internal DivergenceResult InRealTime(DivergenceResult result) => result with
     {
         Compression = this,
         PlannedActivation = RealTime(result.PlannedActivation),

@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Comparison;
 /// The outcome of a divergence case (a node's upgrade, restart, ...) when the observation window closes. Only
 /// <c>Diverged</c>, <c>NotDiverged</c> and <c>Censored</c> count in rates.
 /// </summary>
-public enum CaseOutcome : byte
+internal enum CaseOutcome : byte
 {
     /// <summary>The node diverged in the observation window.</summary>
     Diverged,
@@ -39,7 +39,7 @@ public enum CaseOutcome : byte
 
 /// <summary>An occasion for a node to diverge, such as a restart, with its outcome in the observation window.</summary>
 /// <param name="DivergedInWindow">Whether the case has a divergence in the window, whenever it began.</param>
-public sealed record WindowedCase(
+internal sealed record WindowedCase(
     RunKey Run, DivergenceCase Case, CaseOutcome Outcome, bool DivergedInWindow, SimTime RunEnd)
 {
     /// <summary>Whether the case is in a rate's denominator.</summary>

@@ -9,4 +9,4 @@ namespace FlowSim.Analysis.Measures;
 /// <param name="UnplannedChange">
 /// The first sealed height whose result shows new rules, if that height was unplanned.
 /// </param>
-public sealed record ChainHeights(ulong Executed, ulong Sealed, ulong? FirstIncorrectSeal, ulong? UnplannedChange);
+internal sealed record ChainHeights(ulong Executed, ulong Sealed, ulong? FirstIncorrectSeal, ulong? UnplannedChange);

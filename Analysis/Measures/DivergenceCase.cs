@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Measures;
 /// <param name="Kind">The event that opened the case.</param>
 /// <param name="Image">The image that the node ran from then on.</param>
 /// <param name="BeganAt">When the process started, or the new rules were activated.</param>
-public sealed record DivergenceCase(string Node, Role Role, CaseKind Kind, string Image, SimTime BeganAt)
+internal sealed record DivergenceCase(string Node, Role Role, CaseKind Kind, string Image, SimTime BeganAt)
 {
     /// <summary>Whether the node had diverged before and was not yet repaired. Rates leave such cases out.</summary>
     public bool WasDiverged { get; init; }
@@ -58,7 +58,7 @@ public sealed record DivergenceCase(string Node, Role Role, CaseKind Kind, strin
 /// <param name="IsImageNew">Whether the image has the new rules.</param>
 /// <param name="IsStateOld">Whether the node had yet to process a block from before the activation; null in a run
 /// that plans no change of the rules.</param>
-public readonly record struct CaseGroup(bool IsImageNew, bool? IsStateOld)
+internal readonly record struct CaseGroup(bool IsImageNew, bool? IsStateOld)
 {
     /// <summary>For instance <c>new image, old state</c>.</summary>
     internal string Label => $"{(IsImageNew ? "new" : "old")} image"
@@ -67,7 +67,7 @@ public readonly record struct CaseGroup(bool IsImageNew, bool? IsStateOld)
 
 /// <summary>A divergence: a node's state or result becomes incorrect.</summary>
 /// <param name="Height">The first incorrect block.</param>
-public sealed record NodeDivergence(SimTime At, ulong Height)
+internal sealed record NodeDivergence(SimTime At, ulong Height)
 {
     /// <summary>When any node first detected the divergence; null if none had by the end of the run.</summary>
     public SimTime? DetectedAt { get; init; }
@@ -87,7 +87,7 @@ public sealed record NodeDivergence(SimTime At, ulong Height)
 /// <param name="Cases">The cases, in the order in which they began.</param>
 /// <param name="Switchovers">When the first block of each new epoch was finalized.</param>
 /// <param name="FallbackAt">When the network first entered epoch fallback mode; null if it never did.</param>
-public sealed record DivergenceLog(
+internal sealed record DivergenceLog(
     IReadOnlyList<DivergenceCase> Cases, IReadOnlyList<SimTime> Switchovers, SimTime? FallbackAt)
 {
     /// <summary>When the first seal of an incorrect result was finalized; null if none was.</summary>
@@ -116,11 +116,11 @@ public sealed record DivergenceLog(
 }
 
 /// <summary>When the first node saw an epoch enter a phase.</summary>
-public sealed record PhaseStart(ulong Epoch, EpochPhase Phase, SimTime At);
+internal sealed record PhaseStart(ulong Epoch, EpochPhase Phase, SimTime At);
 
 /// <summary>A wave of a rollout, with its soak time.</summary>
 /// <param name="Rollout">The index of the rollout.</param>
 /// <param name="Wave">The index of the wave.</param>
 /// <param name="From">When the wave began.</param>
 /// <param name="Until">When the wave ended; null if the run ended first.</param>
-public sealed record WavePeriod(int Rollout, int Wave, SimTime From, SimTime? Until);
+internal sealed record WavePeriod(int Rollout, int Wave, SimTime From, SimTime? Until);

@@ -8,10 +8,10 @@ namespace FlowSim.Analysis.Measures;
 public sealed class DurationHistogram
 {
     /// <summary>Width of a bin in seconds: the resolution of every quantile.</summary>
-    public const double BinSeconds = 0.001;
+    internal const double BinSeconds = 0.001;
 
     /// <summary>The number of bins, excluding the overflow.</summary>
-    public const int Bins = 120_000;
+    internal const int Bins = 120_000;
 
     /// <summary>Bins are allocated in pages, which keeps them off the large object heap.</summary>
     private const int PageBins = 1024;
@@ -24,7 +24,7 @@ public sealed class DurationHistogram
     /// <summary>Rebuilds a histogram from stored counts.</summary>
     /// <param name="counts">Samples per bin, from the first bin on.</param>
     /// <param name="overflow">Samples beyond the last bin.</param>
-    public static DurationHistogram Of(
+    internal static DurationHistogram Of(
         ReadOnlySpan<long> counts, long overflow, SimDuration shortest, SimDuration longest)
     {
         var histogram = new DurationHistogram { shortest = shortest, longest = longest };
@@ -34,30 +34,30 @@ public sealed class DurationHistogram
     }
 
     /// <summary>The shortest sample. Without samples, it exceeds <see cref="Longest"/>.</summary>
-    public SimDuration Shortest => shortest;
+    internal SimDuration Shortest => shortest;
 
-    public SimDuration Longest => longest;
+    internal SimDuration Longest => longest;
 
     /// <summary>Sample count, including the overflow.</summary>
-    public long Total { get; private set; }
+    internal long Total { get; private set; }
 
     /// <summary>Samples beyond the last bin.</summary>
-    public long Overflow { get; private set; }
+    internal long Overflow { get; private set; }
 
     /// <summary>The number of bins up to the last non-empty one.</summary>
-    public int UsedBins => used;
+    internal int UsedBins => used;
 
-    public long CountAt(int bin) => bin < used && pages[bin / PageBins] is { } page ? page[bin % PageBins] : 0;
+    internal long CountAt(int bin) => bin < used && pages[bin / PageBins] is { } page ? page[bin % PageBins] : 0;
 
     /// <summary>Adds a sample. A negative one, caused by a clock being set back, goes in the first bin.</summary>
-    public void Add(SimDuration sample)
+    internal void Add(SimDuration sample)
     {
         shortest = SimDuration.Min(shortest, sample);
         longest = SimDuration.Max(longest, sample);
         AddAt(Math.Max(0, sample.Nanoseconds) / SimDuration.NanosecondsPerMillisecond, 1);
     }
 
-    public void Add(DurationHistogram other)
+    internal void Add(DurationHistogram other)
     {
         for (int bin = 0; bin < other.used; bin++) AddAt(bin, other.CountAt(bin));
         AddAt(Bins, other.Overflow);
@@ -67,7 +67,7 @@ public sealed class DurationHistogram
 
     /// <summary>The q-quantile in seconds, interpolated linearly within its bin and clamped to the sample range; null
     /// without samples or if it lies beyond the last bin.</summary>
-    public double? Quantile(double q)
+    internal double? Quantile(double q)
     {
         double rank = q * Total;
         long below = 0;

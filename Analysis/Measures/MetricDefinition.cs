@@ -12,7 +12,7 @@ namespace FlowSim.Analysis.Measures;
 /// <param name="Unfinished">How work that is unfinished at the end of the run counts.</param>
 /// <param name="Decimals">Decimal places in tables; files keep full precision. Counts need some too: tables show their
 /// mean, and one run in twenty must not round to zero.</param>
-public sealed record MetricDefinition(
+internal sealed record MetricDefinition(
     string Name, string Unit, string Meaning, Criterion Criterion, Unfinished Unfinished, int Decimals)
 {
     /// <summary>The equivalent Prometheus metric in flow-go (module/metrics at dd885b28462c), for comparison with a
@@ -79,7 +79,7 @@ public sealed record MetricDefinition(
 }
 
 /// <summary>A metric's preferred direction.</summary>
-public enum Good
+internal enum Good
 {
     /// <summary>Descriptive: the preferred direction depends on the question.</summary>
     Neither,
@@ -99,7 +99,7 @@ public enum Good
 /// </remarks>
 /// <param name="Margin">The equivalence margin.</param>
 /// <param name="Why">Why differences within the margin do not matter.</param>
-public sealed record Criterion(Good Good, Margin Margin, string Why)
+internal sealed record Criterion(Good Good, Margin Margin, string Why)
 {
     /// <summary>The criterion for failure counts: every occurrence matters.</summary>
     public static readonly Criterion NoneIsBest = Absolute(Good.Lower, 0.01, "one case in 100 runs matters");
@@ -150,7 +150,7 @@ public sealed record Criterion(Good Good, Margin Margin, string Why)
 /// <summary>Equivalence margin: the largest difference that does not matter.</summary>
 /// <param name="Width">The margin on either side of zero: in the metric's unit, or a share.</param>
 /// <param name="IsRelative">Whether it is a share of the baseline's mean.</param>
-public readonly record struct Margin(double Width, bool IsRelative)
+internal readonly record struct Margin(double Width, bool IsRelative)
 {
     /// <summary>The margin in the metric's unit; null if relative to a zero baseline.</summary>
     public double? InUnit(double baseline) =>
@@ -177,7 +177,7 @@ internal static class MarginReasons
 
 /// <summary>A precondition that a run's spec must meet for a metric to be measured.</summary>
 /// <param name="Text">The precondition in words, such as <c>a pipeline</c>.</param>
-public sealed record Requirement(string Text, Predicate<RunSpec> IsMet)
+internal sealed record Requirement(string Text, Predicate<RunSpec> IsMet)
 {
     public static readonly Requirement Pipeline = new("a 'pipeline'", spec => spec.Pipeline is not null);
 
@@ -200,7 +200,7 @@ public sealed record Requirement(string Text, Predicate<RunSpec> IsMet)
 }
 
 /// <summary>Censoring policy: how a metric counts work still unfinished when the run ends.</summary>
-public sealed class Unfinished
+internal sealed class Unfinished
 {
     /// <summary>The metric counts events or reads a state, so nothing is pending.</summary>
     public static readonly Unfinished Nothing = new("not applicable");

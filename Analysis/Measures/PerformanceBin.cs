@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Measures;
 /// <param name="Finalized">Blocks that were first finalized in this bin; 0 without a pipeline.</param>
 /// <param name="SealingLag">The finalized height minus the sealed height, summed over those blocks.</param>
 /// <param name="LastTimed">When the last timed block reached that majority; zero without any.</param>
-public readonly record struct PerformanceBin(
+internal readonly record struct PerformanceBin(
     int Timed, long FinalityMicroseconds, int Finalized, long SealingLag, SimTime LastTimed = default)
 {
     /// <summary>The bin width; the first bin begins with the run.</summary>

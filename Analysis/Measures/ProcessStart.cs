@@ -3,7 +3,7 @@ using System.ComponentModel;
 namespace FlowSim.Analysis.Measures;
 
 /// <summary>The mechanism that detects a divergence.</summary>
-public enum Detector : byte
+internal enum Detector : byte
 {
     Nobody,
 
@@ -25,7 +25,7 @@ public enum Detector : byte
 
 /// <summary>The first time that one mechanism, such as a chunk fault, detected a process's incorrect result.</summary>
 /// <param name="Node">The node that made the detection.</param>
-public sealed record Detection(Detector By, string Node, double AtSeconds);
+internal sealed record Detection(Detector By, string Node, double AtSeconds);
 
 /// <summary>A range of blocks for which a process computed incorrect results, with gaps of at most ten
 /// heights.</summary>
@@ -33,13 +33,13 @@ public sealed record Detection(Detector By, string Node, double AtSeconds);
 /// <param name="Last">The highest height.</param>
 /// <param name="FromSeconds">When the process handled the first of these blocks.</param>
 /// <param name="UntilSeconds">When it handled the last.</param>
-public sealed record WrongBlocks(ulong First, ulong Last, double FromSeconds, double UntilSeconds);
+internal sealed record WrongBlocks(ulong First, ulong Last, double FromSeconds, double UntilSeconds);
 
 /// <summary>A process start and its outcome until the node's next start.</summary>
 /// <param name="Image">The image's name.</param>
 /// <param name="Head">The last height that the node had finalized.</param>
 /// <param name="IsRejoin">Whether the node was new, or behind by ten heights or more.</param>
-public sealed record ProcessStart(
+internal sealed record ProcessStart(
     RejoinClass Class, string Node, Role Role, string Image, double StartedAtSeconds, ulong Head, bool IsRejoin)
 {
     /// <summary>When the process ended; NaN if it was online at the end of the run.</summary>
@@ -123,7 +123,7 @@ public sealed record ProcessStart(
 /// </summary>
 /// <remarks>A class's external name is its member name (<c>ClassMetrics.NameOf</c>), and its description appears in its
 /// metrics' definitions. Records store its number, so a new class goes last.</remarks>
-public enum RejoinClass : byte
+internal enum RejoinClass : byte
 {
     [Description("First starts from the root block")]
     First,
@@ -196,7 +196,7 @@ internal readonly record struct StartCounts(int Starts, int Exposed, int Manifes
 /// <param name="End">When the run ended.</param>
 /// <param name="Changes">The rule changes, in order.</param>
 /// <param name="Layers">Finality, execution and sealing.</param>
-public sealed record UpgradeCourse(
+internal sealed record UpgradeCourse(
     SimTime End, IReadOnlyList<RuleChange> Changes, IReadOnlyList<LayerCourse> Layers);
 
 /// <summary>A change of the specified execution rules. Times are null for what did not happen.</summary>
@@ -205,10 +205,10 @@ public sealed record UpgradeCourse(
 /// <param name="AnnouncedAt">When an execution node first executed the block that announces it.</param>
 /// <param name="SealedAt">When that block's seal was finalized, which informs the nodes.</param>
 /// <param name="PassedAt">When the first block under the new rules was finalized.</param>
-public sealed record RuleChange(
+internal sealed record RuleChange(
     string Image, ulong? Height, SimTime? AnnouncedAt, SimTime? SealedAt, SimTime? PassedAt);
 
 /// <summary>The stalls and degraded periods of finalization, execution or sealing.</summary>
 /// <param name="Standstills">The stalls.</param>
 /// <param name="Outages">The degraded periods: stalled, or still catching up.</param>
-public sealed record LayerCourse(string Name, IReadOnlyList<Outage> Standstills, IReadOnlyList<Outage> Outages);
+internal sealed record LayerCourse(string Name, IReadOnlyList<Outage> Standstills, IReadOnlyList<Outage> Outages);

@@ -48,10 +48,10 @@ public sealed class RunObserver : IProbe, IHasStageProbes
         health.Use(consensus, pipeline, meters.OfType<CauseObserver>().Single().Course);
     }
 
-    public ulong HighestView => consensus.HighestView;
+    internal ulong HighestView => consensus.HighestView;
 
     /// <inheritdoc cref="Cast.ToleratesFaults"/>
-    public bool ToleratesFaults => consensus.ToleratesFaults;
+    internal bool ToleratesFaults => consensus.ToleratesFaults;
 
     /// <summary>Ends the additional simulations that <see cref="Measure"/> may need.</summary>
     internal CancellationToken Cancel { get; init; }

@@ -140,21 +140,21 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     public int FewestSeeds { get; init; }
 
     /// <summary>Decides between the sets of a study, in its base case and under its conditions.</summary>
-    public static Decision Of(JudgedStudy judged) => Of(judged.Worlds, judged.Shortlist);
+    internal static Decision Of(JudgedStudy judged) => Of(judged.Worlds, judged.Shortlist);
 
     /// <summary>Decides between sets across some conditions or model variants.</summary>
     /// <param name="worlds">
     /// The verdicts per condition or variant. The first entry has all sets, baseline first.
     /// </param>
     /// <param name="limits">The results of the limit checks; null without limits.</param>
-    public static Decision Of(IReadOnlyList<JudgedThere> worlds, Shortlist? limits = null) =>
+    internal static Decision Of(IReadOnlyList<JudgedThere> worlds, Shortlist? limits = null) =>
         new DecisionRule(worlds, limits).Decide();
 
-    public IReadOnlyList<string> At(SetPlace place) =>
+    internal IReadOnlyList<string> At(SetPlace place) =>
         [.. Ranking.Where(set => set.Place == place).Select(set => set.Set)];
 
-    public PlacedSet PlaceOf(string set) => Ranking.First(one => one.Set == set);
+    internal PlacedSet PlaceOf(string set) => Ranking.First(one => one.Set == set);
 
     /// <summary>Whether a set is better than another in a primary metric and worse in none.</summary>
-    public bool Beats(string set, string other) => PlaceOf(set).Beats.Contains(other);
+    internal bool Beats(string set, string other) => PlaceOf(set).Beats.Contains(other);
 }

@@ -39,7 +39,7 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
     /// <param name="worlds">The sets in the base case and under each condition.</param>
     /// <param name="reference">The set to compare with. Non-primary metrics are tested only if one of the two is the
     /// baseline.</param>
-    public static IReadOnlyList<Drawback> Of(IReadOnlyList<JudgedThere> worlds, string set, string reference) =>
+    internal static IReadOnlyList<Drawback> Of(IReadOnlyList<JudgedThere> worlds, string set, string reference) =>
     [
         .. worlds.SelectMany(there => Under(there, set, reference))
             .OrderBy(one => one.Kind).ThenByDescending(one => IsGrave(MetricCatalogue.Named(one.Contrast.Metric)))

@@ -23,7 +23,7 @@ public sealed record FileResult(string File, string Program, IReadOnlyList<Scena
     /// <inheritdoc cref="ScenarioResult.SelectedStatus"/>
     internal ResultStatus? SelectedStatus { get; init; }
 
-    public static int ExitCodeOf(ResultStatus status) => status switch
+    internal static int ExitCodeOf(ResultStatus status) => status switch
     {
         ResultStatus.Ok => 0,
         ResultStatus.CheckFailed => 1,

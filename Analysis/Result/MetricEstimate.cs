@@ -53,14 +53,14 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
     /// <summary>
     /// Converts a metric's estimate. Unlike <c>OfLimited</c>, drops the confidence interval of a mean failure count.
     /// </summary>
-    public static IntervalEstimate? Of(Estimate? estimate, MetricDefinition metric) => estimate is null ? null
+    internal static IntervalEstimate? Of(Estimate? estimate, MetricDefinition metric) => estimate is null ? null
         : metric.IsOfWindow
             ? Of(estimate, metric.Unit is "share" ? Statistic.Share : Statistic.Mean, Estimate.Confidence)
         : metric.CountsCases ? Of(estimate, Statistic.Mean, level: null)
         : Of(estimate, Statistic.Median, Median.Confidence);
 
     /// <summary>A share with its 95% interval.</summary>
-    public static IntervalEstimate? OfShare(Estimate? share) =>
+    internal static IntervalEstimate? OfShare(Estimate? share) =>
         share is null ? null : Of(share, Statistic.Share, Estimate.Confidence);
 
     /// <summary>

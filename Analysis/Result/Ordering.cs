@@ -51,10 +51,10 @@ public enum OrderingOutcome
 public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time, bool IsImageNew, UpgradePeriod State)
 {
     /// <summary>The roles whose results depend on the execution rules.</summary>
-    public static IReadOnlyList<Role> Roles { get; } = [Role.Execution, Role.Verification];
+    internal static IReadOnlyList<Role> Roles { get; } = [Role.Execution, Role.Verification];
 
     /// <summary>Every distinct ordering, in canonical form.</summary>
-    public static IReadOnlyList<Ordering> All { get; } =
+    internal static IReadOnlyList<Ordering> All { get; } =
     [
         .. from role in Roles
            from what in Enum.GetValues<OrderingEvent>()
@@ -83,7 +83,7 @@ public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time
     /// <param name="stateAt">The time of the node's starting state: that of the backup or crash.</param>
     /// <param name="announcement">When nodes learn of the upgrade.</param>
     /// <param name="activation">When the new rules take effect.</param>
-    public static Ordering Of(Role role, OrderingEvent what, SimTime at, bool isImageNew, SimTime stateAt,
+    internal static Ordering Of(Role role, OrderingEvent what, SimTime at, bool isImageNew, SimTime stateAt,
         SimTime announcement, SimTime activation)
     {
         if (!Roles.Contains(role)) throw new ArgumentOutOfRangeException(nameof(role));
@@ -91,7 +91,7 @@ public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time
             PeriodOf(stateAt, announcement, activation)).Canonical();
     }
 
-    public static UpgradePeriod PeriodOf(SimTime time, SimTime announcement, SimTime activation) =>
+    internal static UpgradePeriod PeriodOf(SimTime time, SimTime announcement, SimTime activation) =>
         time >= activation ? UpgradePeriod.AfterActivation
         : time >= announcement ? UpgradePeriod.BeforeActivation
         : UpgradePeriod.BeforeAnnouncement;

@@ -72,7 +72,7 @@ public sealed record OrderingScreening(string? Strategy, int Schedules, IReadOnl
     /// Groups schedules into strata by lost nodes, from the highest count down; the last stratum takes the rest.
     /// </summary>
     /// <param name="schedules">For each number from 0 to all nodes, how many schedules lose that many.</param>
-    public static IReadOnlyList<ScreenedStratum> Merged(IReadOnlyList<int> schedules)
+    internal static IReadOnlyList<ScreenedStratum> Merged(IReadOnlyList<int> schedules)
     {
         (int nodes, int all) = (schedules.Count - 1, schedules.Sum());
         List<ScreenedStratum> strata = [];

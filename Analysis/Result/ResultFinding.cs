@@ -88,7 +88,7 @@ public sealed record FindingEvidence(int? Runs = null, int? OfRuns = null)
 }
 
 /// <summary>The runs of one set under one condition, in which detectors look for findings.</summary>
-public sealed record ScopedRuns(FindingScope Scope, IReadOnlyList<Measurement> Runs)
+internal sealed record ScopedRuns(FindingScope Scope, IReadOnlyList<Measurement> Runs)
 {
     private const int MostTimelines = 20;
 

@@ -130,7 +130,7 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     /// Whether the divergence result also has this halt or overload; reports then print it only once.
     /// </summary>
     [JsonIgnore]
-    public bool IsInDivergence { get; init; }
+    internal bool IsInDivergence { get; init; }
 
     /// <summary>A run that has the problem, if its measurement alone does not show that.</summary>
     internal Measures.RunKey? Example { get; init; }

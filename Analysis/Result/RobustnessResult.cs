@@ -42,7 +42,7 @@ public sealed record RobustnessResult(
     internal IReadOnlyList<string> Unfit { get; init; } = [];
 
     /// <summary>The cases that a set loses, those closest to the base case first.</summary>
-    public IEnumerable<(RobustnessCase Case, SetLoss Loss)> LossesOf(string set) =>
+    internal IEnumerable<(RobustnessCase Case, SetLoss Loss)> LossesOf(string set) =>
         from one in Cases
         from loss in one.Losses
         where loss.Set == set
@@ -52,7 +52,7 @@ public sealed record RobustnessResult(
     /// <summary>Tests the best sets of a decision.</summary>
     /// <param name="worlds">The sets in each case.</param>
     /// <param name="decision">The decision under the assumed model; null for one set.</param>
-    public static RobustnessResult Of(IReadOnlyList<JudgedThere> worlds, Decision? decision) => Of(worlds,
+    internal static RobustnessResult Of(IReadOnlyList<JudgedThere> worlds, Decision? decision) => Of(worlds,
         decision is null ? worlds[0].Judged.Study.Sets
         : decision.Winners.Count > 0 ? decision.Winners
         : decision.At(SetPlace.Unbeaten) is { Count: > 0 } unbeaten ? unbeaten
@@ -61,7 +61,7 @@ public sealed record RobustnessResult(
     /// <summary>Tests the robustness of the given sets.</summary>
     /// <param name="worlds">The sets in each case.</param>
     /// <param name="among">The sets that compete, the tested ones included.</param>
-    public static RobustnessResult Of(
+    internal static RobustnessResult Of(
         IReadOnlyList<JudgedThere> worlds, IReadOnlyList<string> tested, IReadOnlyList<string> among)
     {
         MetricDefinition[] metrics = JudgedStudy.DecidingIn([.. worlds.Select(variant => variant.Judged)]);

@@ -26,7 +26,8 @@ public sealed record SensitivityResult(IReadOnlyList<SensitivityAnswer> Answers)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public VariedInputs? Inputs { get; init; }
 
-    public static SensitivityResult Of(SensitivityStudy study) => new([.. study.Answers.Select(SensitivityAnswer.Of)]);
+    internal static SensitivityResult Of(SensitivityStudy study) =>
+        new([.. study.Answers.Select(SensitivityAnswer.Of)]);
 
     /// <summary>The same without the variants that changed no run, and so tested nothing.</summary>
     internal SensitivityResult Without(UnchangedRuns unchanged)

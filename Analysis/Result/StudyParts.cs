@@ -26,7 +26,7 @@ public sealed record MapResult(
 
     private MapLabels Labels { get; init; } = MapLabels.None;
 
-    public static MapResult Of(MapStudy map) => new(
+    internal static MapResult Of(MapStudy map) => new(
         map.Outcome.Metric.Name, map.Outcome.Min, map.Outcome.Max, map.Factors.X, map.Factors.Y,
         [
             .. map.Cells.Select(cell => new MapCellResult(cell.X, cell.Y,

@@ -18,10 +18,10 @@ public sealed record TuneResult(
 
     /// <summary>The sets chosen in <see cref="Overall"/> and <see cref="FlagsOnly"/>, in that order.</summary>
     [JsonIgnore]
-    public IReadOnlyList<ProposedSet> Chosen => [.. ((string?[])[Overall.Set, FlagsOnly?.Set]).OfType<string>()
+    internal IReadOnlyList<ProposedSet> Chosen => [.. ((string?[])[Overall.Set, FlagsOnly?.Set]).OfType<string>()
         .Distinct().Select(Find)];
 
-    public ProposedSet Find(string set) => Proposals.First(one => one.Set == set);
+    internal ProposedSet Find(string set) => Proposals.First(one => one.Set == set);
 }
 
 /// <summary>What a <c>tune</c> search advises.</summary>

@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios;
 /// <summary>A key that is not allowed at its position, though it may be valid elsewhere.</summary>
 /// <param name="Said">The error message, without the list of allowed keys.</param>
 /// <param name="Near">An allowed key that ends with this one; null if there is none.</param>
-public sealed record UnknownKey(string Key, string Said, string? Near)
+internal sealed record UnknownKey(string Key, string Said, string? Near)
 {
     /// <summary>Whether no allowed key resembles this one.</summary>
     internal bool IsForeign { get; init; }
@@ -21,10 +21,10 @@ public sealed class ScenarioException(string message) : Exception(OneLine(messag
     private const int Longest = 1500;
 
     /// <summary>The unknown key; null for other errors.</summary>
-    public UnknownKey? Unknown { get; init; }
+    internal UnknownKey? Unknown { get; init; }
 
     /// <summary>The error's position; null if it is not in a file.</summary>
-    public (string File, int Line, int Column)? At { get; init; }
+    internal (string File, int Line, int Column)? At { get; init; }
 
     /// <summary>The message without the position.</summary>
     internal string Problem => At is null ? Message : Regex.Replace(Message, @"^.*?:\d+:\d+: ", "");
@@ -46,17 +46,18 @@ public sealed class ScenarioException(string message) : Exception(OneLine(messag
     /// <summary>
     /// This error and all other independent errors in the scenario file, one per line, in file order.
     /// </summary>
-    public string Report() => string.Join('\n', FindAll?.Invoke() ?? [Message]);
+    internal string Report() => string.Join('\n', FindAll?.Invoke() ?? [Message]);
 
     /// <summary>A copy with a different message.</summary>
     internal ScenarioException Reworded(string text) => new(text) { At = At, Rule = Rule };
 
     /// <summary>Whether a character affects display: a control character, line break or bidirectional mark.</summary>
-    public static bool ActsOnReader(char letter) => char.IsControl(letter) || letter is '\u061C' or '\u200E' or '\u200F'
+    internal static bool ActsOnReader(char letter) => char.IsControl(letter)
+        || letter is '\u061C' or '\u200E' or '\u200F'
         or (>= '\u2028' and <= '\u202E') or (>= '\u2066' and <= '\u2069');
 
     /// <summary>Sanitizes and truncates text for one terminal line.</summary>
-    public static string OneLine(string text)
+    internal static string OneLine(string text)
     {
         StringBuilder line = new();
         foreach (char letter in text)

@@ -1,7 +1,7 @@
 namespace FlowSim.Chain;
 
 /// <summary>How a chunk's outcome differs under different execution rules.</summary>
-public enum Difference : byte
+internal enum Difference : byte
 {
     /// <summary>The end state differs. A verifier with other rules reports a chunk fault.</summary>
     State,
@@ -26,13 +26,13 @@ public enum Difference : byte
 public readonly record struct ChunkOutcome(Commitment End, ulong Events = 0, ulong Registers = 0)
 {
     /// <summary>Whether this outcome and the other have the same end state and events.</summary>
-    public bool Matches(ChunkOutcome other) => End == other.End && Events == other.Events;
+    internal bool Matches(ChunkOutcome other) => End == other.End && Events == other.Events;
 
     /// <summary>Whether a verifier that computes this outcome approves a chunk with the claimed outcome.</summary>
     /// <remarks>flow-go looks for missing registers before it compares events and end state
     /// (module/chunks/chunkVerifier.go), and approves in spite of that fault (engine/verification/verifier/engine.go).
     /// </remarks>
-    public bool Approves(ChunkOutcome claimed) => Registers != claimed.Registers || Matches(claimed);
+    internal bool Approves(ChunkOutcome claimed) => Registers != claimed.Registers || Matches(claimed);
 
     /// <summary>Returns this outcome as changed by different execution rules.</summary>
     /// <param name="difference">What the rules change.</param>
@@ -50,7 +50,7 @@ public readonly record struct ChunkOutcome(Commitment End, ulong Events = 0, ulo
 /// </remarks>
 /// <param name="Key">Identifies the behaviour; 0 is the specified one.</param>
 /// <param name="SensitivityPerBillion">Probability that a chunk's outcome differs, in parts per billion.</param>
-public readonly record struct Behaviour(ulong Key, long SensitivityPerBillion) : IBehaviours
+internal readonly record struct Behaviour(ulong Key, long SensitivityPerBillion) : IBehaviours
 {
     private const long Billion = 1_000_000_000;
 
@@ -134,7 +134,7 @@ public readonly record struct Behaviour(ulong Key, long SensitivityPerBillion) :
 }
 
 /// <summary>Selects the behaviour with which a node executes each block.</summary>
-public interface IBehaviours
+internal interface IBehaviours
 {
     /// <summary>The behaviour for a block.</summary>
     /// <param name="state">The block's protocol state; null in runs without one.</param>

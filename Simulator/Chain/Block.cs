@@ -16,18 +16,18 @@ public sealed record Block(
 {
     /// <summary>The least time from a parent's timestamp to its child's (cmd/consensus/main.go, min-interval).
     /// </summary>
-    public static readonly SimDuration MinInterval = SimDuration.FromMilliseconds(1);
+    internal static readonly SimDuration MinInterval = SimDuration.FromMilliseconds(1);
 
     /// <summary>
     /// The longest time from a parent's timestamp to its child's (max-interval). After a longer stall, timestamps lag
     /// behind the clocks for some blocks.
     /// </summary>
-    public static readonly SimDuration MaxInterval = SimDuration.FromSeconds(90);
+    internal static readonly SimDuration MaxInterval = SimDuration.FromSeconds(90);
 
     public BlockId ParentId => Qc.BlockId;
 
     /// <summary>Whether it is a spork's root block: it has a parent, but no proposer.</summary>
-    public bool IsSporkRoot() => Proposer.Index < 0 && Height.Value > 0;
+    internal bool IsSporkRoot() => Proposer.Index < 0 && Height.Value > 0;
 
     /// <summary>
     /// The time set by the proposer. Zero in a root block, and in runs in which no rule reads timestamps.
@@ -48,14 +48,14 @@ public sealed record Block(
     /// <param name="qc">The parent's certificate.</param>
     /// <param name="salt">Distinguishes two versions by one proposer in one view; 0 for honest nodes.</param>
     /// <param name="hasBeaconShare">Whether the proposer can sign with a share of the random beacon.</param>
-    public static Block On(View view, Block parent, QuorumCertificate qc, NodeId proposer, ulong salt = 0,
+    internal static Block On(View view, Block parent, QuorumCertificate qc, NodeId proposer, ulong salt = 0,
         Payload? payload = null, bool hasBeaconShare = true) =>
         new(IdOf(view, qc, proposer, salt, payload, hasBeaconShare), view, parent.Height.Next, qc, proposer, payload,
             hasBeaconShare);
 
     /// <summary>A conflicting block with the same view, parent and proposer, as an equivocating leader creates.
     /// </summary>
-    public Block Version(ulong salt) =>
+    internal Block Version(ulong salt) =>
         this with { Id = WithTimestamp(IdOf(View, Qc, Proposer, salt, Payload, HasBeaconShare), Timestamp) };
 
     /// <summary>Copies this block with the proposer's clock as its timestamp, clamped to the allowed interval after the
@@ -68,14 +68,14 @@ public sealed record Block(
     }
 
     /// <summary>The first block of a chain: trusted, finalized, with no parent.</summary>
-    public static Block Root(View view)
+    internal static Block Root(View view)
     {
         var id = new BlockId(Mix64.Then(4, view.Value));
         return new Block(id, view, default, QuorumCertificate.Trusted(default, default), new NodeId(-1));
     }
 
     /// <summary>The first block of a chain with a protocol state and system contracts.</summary>
-    public static Block Root(View view, CommittedState state, ContractState contracts)
+    internal static Block Root(View view, CommittedState state, ContractState contracts)
     {
         Block root = Root(view);
         var seal = new Seal(root.Id, root.Height, ExecutionResult.OfRoot(root, contracts) with { State = state });
@@ -83,7 +83,7 @@ public sealed record Block(
     }
 
     /// <summary>A root block that restarts a chain: it has no proposer, and its parent's QC is trusted.</summary>
-    public static Block RootOn(Block parent, View view, Payload payload)
+    internal static Block RootOn(Block parent, View view, Payload payload)
     {
         ulong id = Mix64.Then(Mix64.Then(Mix64.Then(43, view.Value), parent.Id.Value), payload.Key);
         return new Block(new BlockId(id), view, parent.Height.Next,
@@ -91,7 +91,7 @@ public sealed record Block(
     }
 
     /// <summary>The first block of a cluster's chain: view 0 (state/cluster, model/cluster/genesis.go).</summary>
-    public static Block RootOf(ClusterId cluster)
+    internal static Block RootOf(ClusterId cluster)
     {
         var id = new BlockId(Mix64.Then(42, (ulong)cluster.Index));
         return new Block(id, default, default, QuorumCertificate.Trusted(default, default), new NodeId(-1));
@@ -119,7 +119,7 @@ public sealed record Block(
 public sealed record QuorumCertificate(View View, BlockId BlockId, SignerSet Signers, ulong Weight, int BeaconShares)
 {
     /// <summary>A certificate that is trusted as given: the root's, or a test's.</summary>
-    public static QuorumCertificate Trusted(View view, BlockId block) =>
+    internal static QuorumCertificate Trusted(View view, BlockId block) =>
         new(view, block, SignerSet.Empty, ulong.MaxValue, int.MaxValue);
 
     /// <summary>The content hash, for digests and random draws.</summary>
@@ -154,7 +154,7 @@ public sealed record TimeoutCertificate(
     public ulong Key => Mix64.Then(Mix64.Then(2, View.Value), NewestQc.Key);
 
     /// <summary>A certificate that is trusted as given, for tests and recovery data.</summary>
-    public static TimeoutCertificate Trusted(View view, QuorumCertificate newestQc) =>
+    internal static TimeoutCertificate Trusted(View view, QuorumCertificate newestQc) =>
         new(view, newestQc.View, newestQc, SignerSet.Empty, ulong.MaxValue);
 }
 
@@ -162,12 +162,12 @@ public sealed record TimeoutCertificate(
 /// <remarks>Shared between certificates, so never modified once the certificate is built.</remarks>
 public sealed class SignerSet(int members)
 {
-    public static readonly SignerSet Empty = new(0);
+    internal static readonly SignerSet Empty = new(0);
 
     private readonly ulong[] words = new ulong[(members + 63) / 64];
 
     /// <summary>Adds a member; false if it was already present.</summary>
-    public bool Add(int member)
+    internal bool Add(int member)
     {
         ref ulong word = ref words[member >> 6];
         ulong bit = 1UL << (member & 63);
@@ -176,7 +176,7 @@ public sealed class SignerSet(int members)
         return true;
     }
 
-    public bool Contains(int member) => (words[member >> 6] >> (member & 63) & 1) != 0;
+    internal bool Contains(int member) => (words[member >> 6] >> (member & 63) & 1) != 0;
 
     public int Count
     {

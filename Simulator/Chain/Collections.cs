@@ -27,7 +27,7 @@ public sealed record Collection(
     /// <param name="transactions">In the order of execution.</param>
     /// <param name="referenceId">The lowest reference block; for an empty collection, one the builder chose.</param>
     /// <param name="referenceHeight">The reference block's height.</param>
-    public static Collection Of(
+    internal static Collection Of(
         IReadOnlyList<Transaction> transactions, BlockId referenceId, Height referenceHeight)
     {
         ulong key = Mix64.Then(30, (ulong)transactions.Count);
@@ -76,7 +76,7 @@ public sealed record Guarantee(
 public readonly record struct EpochShape(ulong Views, ulong StakingViews, ulong TargetDurationSeconds)
 {
     /// <summary>Mixes this value into a hash.</summary>
-    public ulong Into(ulong key) =>
+    internal ulong Into(ulong key) =>
         Mix64.Then(Mix64.Then(Mix64.Then(key, Views), StakingViews), TargetDurationSeconds);
 }
 

@@ -20,7 +20,7 @@ public readonly record struct Chunk(int Index, ulong Content, Commitment Start, 
 
     /// <summary>The content ID of a block's chunk.</summary>
     /// <param name="collection">The collection; none for the system chunk.</param>
-    public static ulong ContentOf(BlockId block, int index, CollectionId collection) =>
+    internal static ulong ContentOf(BlockId block, int index, CollectionId collection) =>
         Mix64.Then(Mix64.Then(Mix64.Then(31, block.Value), (ulong)index), collection.Value);
 
     /// <summary>A chunk's content ID that depends only on block height and chunk index, not on the block ID.</summary>
@@ -48,7 +48,7 @@ public sealed record ExecutionResult(
     public Commitment End => Chunks.Items()[^1].End;
 
     /// <summary>Creates a result, whose ID is a hash of its content.</summary>
-    public static ExecutionResult Of(Block block, ResultId previous, IReadOnlyList<Chunk> chunks,
+    internal static ExecutionResult Of(Block block, ResultId previous, IReadOnlyList<Chunk> chunks,
         IReadOnlyList<ServiceEvent>? events = null, ContractState? contracts = null)
     {
         ulong key = Mix64.Then(Mix64.Then(32, block.Id.Value), previous.Value);
@@ -67,7 +67,7 @@ public sealed record ExecutionResult(
     /// <summary>The root block's result, which all nodes trust.</summary>
     /// <param name="root">The first block.</param>
     /// <param name="contracts">The system contracts that the chain starts with.</param>
-    public static ExecutionResult OfRoot(Block root, ContractState? contracts = null)
+    internal static ExecutionResult OfRoot(Block root, ContractState? contracts = null)
     {
         var state = new Commitment(Mix64.Then(33, root.Id.Value));
         return Of(root, default, [new Chunk(0, Chunk.ContentOf(root.Id, 0, default), state, state)], null, contracts);
@@ -107,11 +107,11 @@ public sealed record Seal(BlockId BlockId, Height Height, ExecutionResult Result
     internal bool NeedsNoApprovals { get; init; }
 
     /// <summary>The root's seal, trusted from the start.</summary>
-    public static Seal OfRoot(Block root) => root.Payload is Payload.Main main
+    internal static Seal OfRoot(Block root) => root.Payload is Payload.Main main
         ? main.LastSeal
         : new Seal(root.Id, root.Height, ExecutionResult.OfRoot(root));
 
     /// <summary>The newest seal as of a block of the main chain; the root's when nothing was sealed yet.</summary>
-    public static Seal LastAsOf(Block block, Seal ofRoot) =>
+    internal static Seal LastAsOf(Block block, Seal ofRoot) =>
         block.Payload is Payload.Main main ? main.LastSeal : ofRoot;
 }

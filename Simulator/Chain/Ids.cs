@@ -14,14 +14,14 @@ public readonly record struct View(ulong Value) : IComparable<View>
     public int CompareTo(View other) => Value.CompareTo(other.Value);
 
     /// <summary>True when this view directly follows the other; never overflows.</summary>
-    public bool Follows(View other) => Value > 0 && Value - 1 == other.Value;
+    internal bool Follows(View other) => Value > 0 && Value - 1 == other.Value;
 
     public static bool operator <(View a, View b) => a.Value < b.Value;
     public static bool operator >(View a, View b) => a.Value > b.Value;
     public static bool operator <=(View a, View b) => a.Value <= b.Value;
     public static bool operator >=(View a, View b) => a.Value >= b.Value;
 
-    public static View Max(View a, View b) => a > b ? a : b;
+    internal static View Max(View a, View b) => a > b ? a : b;
 
     public override string ToString() => Value.ToString(System.Globalization.CultureInfo.InvariantCulture);
 }

@@ -3,7 +3,7 @@ namespace FlowSim.Chain;
 /// <summary>
 /// A task that takes simulated time. The node's state machine starts it and is notified on completion.
 /// </summary>
-public abstract record Job
+internal abstract record Job
 {
     private Job()
     {

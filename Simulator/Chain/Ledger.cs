@@ -6,7 +6,7 @@ namespace FlowSim.Chain;
 /// block, which requires more than one third of the weight to be Byzantine. Orphaned blocks are dropped at
 /// finalization; flow-go keeps them, but no node requests them.
 /// </remarks>
-public sealed class Ledger(Archive archive)
+internal sealed class Ledger(Archive archive)
 {
     private List<Message.Proposal>? branch;
     private Height branchStart;

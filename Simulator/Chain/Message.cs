@@ -108,7 +108,7 @@ public abstract partial record Message
         View View, QuorumCertificate NewestQc, TimeoutCertificate? LastViewTc, NodeId Signer, ulong Tick) : Message
     {
         /// <summary>How many signatures a receiver verifies per timeout object.</summary>
-        public const int SignaturesInEach = 3;
+        internal const int SignaturesInEach = 3;
 
         public override MessageKind Kind => MessageKind.Timeout;
 

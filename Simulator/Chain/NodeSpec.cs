@@ -11,7 +11,7 @@ namespace FlowSim.Chain;
 /// <param name="TwinOf">Another node with the same identity, so that the pair equivocates unknowingly.</param>
 /// <param name="FirstEpoch">The first epoch that it is planned to be a member of, counted from the run's first.</param>
 /// <param name="LastEpoch">The last epoch that it is planned to be a member of.</param>
-public sealed record NodeSpec(
+internal sealed record NodeSpec(
     string Name, Role Role, ulong Weight, int Region, string Operator, bool HasBeaconKey = true,
     string? TwinOf = null, int FirstEpoch = 0, int LastEpoch = int.MaxValue)
 {
@@ -64,7 +64,7 @@ public sealed record NodeSpec(
 
 /// <summary>A multicast group, by its number.</summary>
 /// <param name="Index">0 for all nodes, then one per role, then one per cluster.</param>
-public readonly record struct Audience(int Index)
+internal readonly record struct Audience(int Index)
 {
     public static readonly Audience Everyone;
 

@@ -10,7 +10,7 @@ namespace FlowSim.Contracts;
 /// <param name="Versions">Versions of the execution software.</param>
 /// <param name="Ejected">The ejected nodes. Assumption: an ejection also removes the node from the staking table.
 /// </param>
-public sealed record SystemContracts(
+internal sealed record SystemContracts(
     EpochPlanner Planner, EpochClock Clock, ClusterVoting? Clusters, KeyGeneration? Dkg, VersionTable Versions,
     IReadOnlyList<NodeId> Ejected) : ContractState
 {
@@ -104,7 +104,7 @@ public sealed record SystemContracts(
 }
 
 /// <summary>How far the contracts have prepared the next epoch (FlowEpoch.cdc, EpochPhase).</summary>
-public enum ContractPhase : byte
+internal enum ContractPhase : byte
 {
     /// <summary>The staking auction runs.</summary>
     Staking,
@@ -120,7 +120,7 @@ public enum ContractPhase : byte
 /// <remarks>It is unaware of epoch fallback mode, in which nodes ignore its events.</remarks>
 /// <param name="Current">The current epoch.</param>
 /// <param name="Next">The next one; null before it is set up.</param>
-public sealed record EpochClock(ContractPhase Phase, ServiceEvent.EpochSetup Current, ServiceEvent.EpochSetup? Next)
+internal sealed record EpochClock(ContractPhase Phase, ServiceEvent.EpochSetup Current, ServiceEvent.EpochSetup? Next)
 {
     /// <summary>The current epoch's end by the contract's schedule, which can differ from its target end time. Null
     /// except after a recovery.</summary>
@@ -147,7 +147,7 @@ public sealed record EpochClock(ContractPhase Phase, ServiceEvent.EpochSetup Cur
 
 /// <summary>The votes for the root blocks of an epoch's clusters (FlowClusterQC.cdc).</summary>
 /// <remarks>Immutable.</remarks>
-public sealed class ClusterVoting
+internal sealed class ClusterVoting
 {
     private readonly ServiceEvent.EpochSetup setup;
     private readonly IReadOnlyList<NodeId> voters;
@@ -222,7 +222,7 @@ public sealed class ClusterVoting
 /// <summary>The DKG contract's state for one epoch: its whiteboard (broadcast log) and submitted results (FlowDKG.cdc).
 /// </summary>
 /// <remarks>Immutable.</remarks>
-public sealed class KeyGeneration
+internal sealed class KeyGeneration
 {
     private KeyGeneration(ulong epoch, IReadOnlyList<NodeId> participants, int threshold,
         IReadOnlyList<ContractCall.DkgPost> whiteboard, IReadOnlyList<ContractCall.DkgResult> results) =>

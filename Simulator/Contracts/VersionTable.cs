@@ -6,7 +6,7 @@ namespace FlowSim.Contracts;
 /// Immutable. The contract compares boundaries with the height being executed, and never checks whether nodes are ready
 /// or have received a beacon.
 /// </remarks>
-public sealed record VersionTable
+internal sealed record VersionTable
 {
     private VersionTable(IReadOnlyList<VersionBoundary> boundaries, ulong freezePeriod) =>
         (Boundaries, FreezePeriod) = (boundaries, freezePeriod);

@@ -1,7 +1,7 @@
 namespace FlowSim.Executing;
 
 /// <summary>Where an execution node's state lives.</summary>
-public enum LedgerPlace : byte
+internal enum LedgerPlace : byte
 {
     /// <summary>The execution state is in the node's process, which reloads it after every restart.</summary>
     InProcess,
@@ -12,7 +12,7 @@ public enum LedgerPlace : byte
 }
 
 /// <summary>The settings of execution nodes.</summary>
-public sealed record ExecutionSpec
+internal sealed record ExecutionSpec
 {
     /// <summary>flow-go's defaults (engine/execution/ingestion).</summary>
     public static readonly ExecutionSpec FlowGo = new();

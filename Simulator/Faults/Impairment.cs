@@ -3,7 +3,7 @@ using static System.FormattableString;
 namespace FlowSim.Faults;
 
 /// <summary>What a fault does to a node.</summary>
-public sealed record Impairment
+internal sealed record Impairment
 {
     /// <summary>A healthy node's processing time multiplier, in millionths.</summary>
     public const long UsualCost = 1_000_000;

@@ -4,7 +4,7 @@ namespace FlowSim.Faults;
 
 /// <summary>A network fault between nodes during a period.</summary>
 /// <param name="During">The fault affects messages sent in this period.</param>
-public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receivers)
+internal abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receivers)
 {
     /// <summary>Whether a message may never arrive, so that its receiver may lack blocks afterwards.</summary>
     public abstract bool MayLose { get; }
@@ -176,13 +176,13 @@ public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receive
 /// <summary>The arrival times of a message's copies.</summary>
 /// <param name="First">When the first copy arrives; <see cref="SimTime.Never"/> if it is lost.</param>
 /// <param name="Second">When a duplicate arrives; never if there is none.</param>
-public readonly record struct Copies(SimTime First, SimTime Second);
+internal readonly record struct Copies(SimTime First, SimTime Second);
 
 /// <summary>The inputs of a link fault for one message.</summary>
 /// <param name="Departure">When it leaves its sender.</param>
 /// <param name="Latency">How long it takes without any fault.</param>
 /// <param name="Chance">The random draws for this message and kind of fault.</param>
-public readonly record struct Exposed(SimTime Departure, SimDuration Latency, Luck.Purpose Chance)
+internal readonly record struct Exposed(SimTime Departure, SimDuration Latency, Luck.Purpose Chance)
 {
     /// <summary>The message's size.</summary>
     internal long Bytes { get; init; }

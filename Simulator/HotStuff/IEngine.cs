@@ -1,7 +1,7 @@
 namespace FlowSim.HotStuff;
 
 /// <summary>Notified of changes to its node's block tree, within the step that causes them.</summary>
-public interface IChainListener
+internal interface IChainListener
 {
     /// <summary>A block joined the tree: when validated at a replica, when certified at a follower.</summary>
     void Incorporated(SimTime now, Block block, Effects into);
@@ -11,7 +11,7 @@ public interface IChainListener
 }
 
 /// <summary>Builds the payloads of a leader's blocks and validates those of others.</summary>
-public interface IPayloads
+internal interface IPayloads
 {
     /// <summary>Builds a block's payload.</summary>
     /// <param name="view">The block's view.</param>
@@ -28,21 +28,21 @@ public interface IPayloads
 }
 
 /// <summary>The ejection status of nodes, as of a block.</summary>
-public interface IStandings
+internal interface IStandings
 {
     /// <summary>Whether a node is ejected as of a block, which is in the tree.</summary>
     bool IsEjected(NodeId node, Block asOf);
 }
 
 /// <summary>A node's own random-beacon keys.</summary>
-public interface IBeaconKeys
+internal interface IBeaconKeys
 {
     /// <summary>Whether the node holds a random-beacon key share for the epoch of a view.</summary>
     bool Holds(View view);
 }
 
 /// <summary>A state machine for a role's work beyond main-chain consensus or following.</summary>
-public interface IEngine : IChainListener
+internal interface IEngine : IChainListener
 {
     /// <summary>Called at process start, after the main chain's replica or follower has started.</summary>
     void Start(SimTime now, Effects into);

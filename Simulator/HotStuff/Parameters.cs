@@ -3,7 +3,7 @@ namespace FlowSim.HotStuff;
 /// <summary>The configurable parameters of a consensus node.</summary>
 /// <param name="Pacemaker">View timeouts.</param>
 /// <param name="CruiseControl">Proposal timing.</param>
-public sealed record Parameters(PacemakerConfig Pacemaker, CruiseControlConfig CruiseControl)
+internal sealed record Parameters(PacemakerConfig Pacemaker, CruiseControlConfig CruiseControl)
 {
     /// <summary>flow-go's defaults.</summary>
     public static readonly Parameters Shipped = new(PacemakerConfig.ConsensusDefault, CruiseControlConfig.Default);

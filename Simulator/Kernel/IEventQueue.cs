@@ -1,7 +1,7 @@
 namespace FlowSim.Kernel;
 
 /// <summary>The event queue of a simulation engine. Every implementation yields the same total order.</summary>
-public interface IEventQueue
+internal interface IEventQueue
 {
     /// <summary>Adds an event that is not earlier than the last one taken.</summary>
     void Push(in Event entry);

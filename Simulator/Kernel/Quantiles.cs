@@ -7,7 +7,7 @@ namespace FlowSim.Kernel;
 /// The table has <see cref="Bins"/> bins of equal probability. The last bin is split into the same number of finer
 /// bins, so the top quantile reached is 1 − 1/<see cref="Bins"/>². Draws use no floating point.
 /// </remarks>
-public sealed class Quantiles : IEquatable<Quantiles>
+internal sealed class Quantiles : IEquatable<Quantiles>
 {
     /// <summary>The number of probability bins in the table's body, and also in its tail.</summary>
     public const int Bins = 1 << BinBits;

@@ -3,7 +3,7 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Liars;
 
-public abstract partial record Liar
+internal abstract partial record Liar
 {
     /// <summary>A Byzantine leader that publishes its proposals as late as it can without causing a timeout.</summary>
     /// <remarks>

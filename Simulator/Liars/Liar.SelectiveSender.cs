@@ -3,7 +3,7 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Liars;
 
-public abstract partial record Liar
+internal abstract partial record Liar
 {
     /// <summary>A Byzantine node that sends its broadcasts only to itself and selected nodes.</summary>
     /// <param name="Favoured">The nodes that receive them.</param>

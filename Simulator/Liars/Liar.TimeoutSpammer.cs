@@ -3,7 +3,7 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Liars;
 
-public abstract partial record Liar
+internal abstract partial record Liar
 {
     /// <summary>A Byzantine node that times out on entering each view, and keeps rebroadcasting its timeout.</summary>
     /// <remarks>

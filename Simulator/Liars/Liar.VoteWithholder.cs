@@ -3,7 +3,7 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Liars;
 
-public abstract partial record Liar
+internal abstract partial record Liar
 {
     /// <summary>A Byzantine node that never votes. It still proposes, and a proposer's signature counts as its
     /// vote.</summary>

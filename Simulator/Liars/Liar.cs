@@ -5,7 +5,7 @@ namespace FlowSim.Liars;
 
 /// <summary>The configuration of a Byzantine behaviour. Each kind has its own file.</summary>
 /// <param name="Nodes">The Byzantine nodes.</param>
-public abstract partial record Liar(NodeSet Nodes)
+internal abstract partial record Liar(NodeSet Nodes)
 {
     /// <summary>
     /// Whether the behaviour may keep messages from honest nodes, so that liveness is not guaranteed.

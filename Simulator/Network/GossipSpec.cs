@@ -3,7 +3,7 @@ namespace FlowSim.Network;
 /// <summary>The parameters of GossipSub.</summary>
 /// <remarks>flow-go keeps the defaults of go-libp2p-pubsub (v0.13.0, gossipsub.go) and does not enable flood
 /// publishing.</remarks>
-public sealed record GossipSpec
+internal sealed record GossipSpec
 {
     /// <summary>flow-go refuses to publish a larger message: 5 MiB (network/p2p/node/libp2pNode.go).</summary>
     public const long MaxMessageBytes = 5 << 20;

@@ -1,7 +1,7 @@
 namespace FlowSim.Network;
 
 /// <summary>The distributions of processing times, in nanoseconds; zero makes an operation instantaneous.</summary>
-public sealed record ProcessingSpec
+internal sealed record ProcessingSpec
 {
     /// <summary>Time for the leader to build a payload and sign the proposal.</summary>
     public required Quantiles BuildProposal { get; init; }

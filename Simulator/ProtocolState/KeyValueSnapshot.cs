@@ -1,7 +1,7 @@
 namespace FlowSim.ProtocolState;
 
 /// <summary>A version and its activation view (protocol_state ViewBasedActivator).</summary>
-public readonly record struct VersionUpgrade(ulong Version, View ActivationView);
+internal readonly record struct VersionUpgrade(ulong Version, View ActivationView);
 
 /// <summary>The protocol state's key-value store (KV store) as of a block, which the block commits to.</summary>
 /// <remarks>flow-go kvstore/models.go. Versions 0 to 2 have the same fields. Version 3 adds execution parameters that
@@ -12,7 +12,7 @@ public readonly record struct VersionUpgrade(ulong Version, View ActivationView)
 /// <param name="EpochExtensionViewCount">Views by which epoch fallback mode extends an epoch.</param>
 /// <param name="FinalizationSafetyThreshold">The number of views within which a block is assumed to be
 /// finalized.</param>
-public sealed record KeyValueSnapshot(
+internal sealed record KeyValueSnapshot(
     ulong Version, VersionUpgrade? Upgrade, EpochState Epochs, ulong EpochExtensionViewCount,
     ulong FinalizationSafetyThreshold) : CommittedState
 {
@@ -153,7 +153,7 @@ internal static class VersionUpgradeMachine
 /// <summary>A schedule of parameter sets for all consensus nodes, by view.</summary>
 /// <param name="Number">The parameter set's index in the run.</param>
 /// <param name="Before">The earlier changes; null if each node uses its own flags until then.</param>
-public sealed record ParameterChange(int Number, View ActivationView, ParameterChange? Before = null)
+internal sealed record ParameterChange(int Number, View ActivationView, ParameterChange? Before = null)
 {
     /// <summary>The index of the parameter set in force in a view.</summary>
     public int? In(View view) => view >= ActivationView ? Number : Before?.In(view);
@@ -201,7 +201,7 @@ internal static class ParameterMachine
 /// <param name="Oldest">Oldest version that it reads.</param>
 /// <param name="NewestRead">Newest version that it reads, and that a chain can start with.</param>
 /// <param name="NewestMade">Newest version to which it can upgrade the preceding one.</param>
-public readonly record struct VersionSupport(ulong Oldest, ulong NewestRead, ulong NewestMade)
+internal readonly record struct VersionSupport(ulong Oldest, ulong NewestRead, ulong NewestMade)
 {
     /// <summary>The versions that flow-go supports: it upgrades version 2 to 3, but cannot read 3 (kvstore/encoding.go,
     /// kvstore/models.go).</summary>
@@ -212,7 +212,7 @@ public readonly record struct VersionSupport(ulong Oldest, ulong NewestRead, ulo
 
 /// <summary>The version of a software component that a block requires.</summary>
 /// <param name="Upgrade">The last accepted upgrade, pending or activated; null before the first.</param>
-public readonly record struct ComponentVersion(ulong Version, VersionUpgrade? Upgrade)
+internal readonly record struct ComponentVersion(ulong Version, VersionUpgrade? Upgrade)
 {
     /// <summary>The version of a child block in the given view.</summary>
     /// <remarks>The upgrade activates in the first block at or after its activation view (protocol_state.go).</remarks>

@@ -1,7 +1,7 @@
 namespace FlowSim.Sealing;
 
 /// <summary>Which seals count as conflicting in execution fork detection (exec_fork_suppressor.go).</summary>
-public enum ForkRule : byte
+internal enum ForkRule : byte
 {
     /// <summary>A conflicting seal counts only if a block could include it: approved, and with enough
     /// receipts.</summary>
@@ -13,7 +13,7 @@ public enum ForkRule : byte
 }
 
 /// <summary>What a process does if it finds evidence of an execution fork at startup.</summary>
-public enum AfterFork : byte
+internal enum AfterFork : byte
 {
     /// <summary>The process exits again (exec_fork_suppressor.go, constructor).</summary>
     ExitsAgain,
@@ -23,7 +23,7 @@ public enum AfterFork : byte
 }
 
 /// <summary>How consensus nodes order collections and seal results.</summary>
-public sealed record SealingSpec
+internal sealed record SealingSpec
 {
     /// <summary>flow-go's defaults (cmd/consensus/main.go, model/flow/constants.go).</summary>
     public static readonly SealingSpec FlowGo = new();

@@ -9,7 +9,7 @@ using FlowSim.Verifying;
 namespace FlowSim.Specs;
 
 /// <summary>The configuration of a run's transaction pipeline.</summary>
-public sealed record PipelineSpec
+internal sealed record PipelineSpec
 {
     public required Workload Workload { get; init; }
 

@@ -6,7 +6,7 @@ namespace FlowSim.Upgrades;
 /// executing node's clock, so a node that catches up applies the old rules to old blocks. The time is not announced on
 /// chain, and a node with an older image does not stop.
 /// </remarks>
-public sealed record CompiledTimeUpgrade : Strategy
+internal sealed record CompiledTimeUpgrade : Strategy
 {
     public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => new ByTimestamp(image);
 

@@ -5,7 +5,7 @@ namespace FlowSim.Upgrades;
 /// <summary>Operator response times and process crash rates.</summary>
 /// <remarks>ASSUMPTION throughout: no such data is published for Flow. Sweep these values, and report them as
 /// assumptions in results.</remarks>
-public sealed record OperatorSpec
+internal sealed record OperatorSpec
 {
     private const long Minute = 60 * SimDuration.NanosecondsPerSecond;
 
@@ -55,7 +55,7 @@ public sealed record OperatorSpec
 }
 
 /// <summary>The distribution of a role's downtime.</summary>
-public sealed record RoleDowntime(Role Role, Quantiles Time)
+internal sealed record RoleDowntime(Role Role, Quantiles Time)
 {
     /// <summary>Looks up a role's downtime; null if it is not listed.</summary>
     public static Quantiles? Of(Role role, IReadOnlyList<RoleDowntime> among)
@@ -71,12 +71,12 @@ public sealed record RoleDowntime(Role Role, Quantiles Time)
 
 /// <summary>A role's random crash rate: a Poisson process per node.</summary>
 /// <param name="MeanBetween">Mean time between a node's crashes.</param>
-public sealed record CrashRate(Role Role, SimDuration MeanBetween);
+internal sealed record CrashRate(Role Role, SimDuration MeanBetween);
 
 /// <summary>An adoption class: how quickly a share of the operators upgrades after an announcement.</summary>
 /// <param name="SharePerMillion">Share of the operators, or nodes.</param>
 /// <param name="Delay">Time from the announcement to the upgrade.</param>
-public sealed record Habit(long SharePerMillion, Quantiles Delay)
+internal sealed record Habit(long SharePerMillion, Quantiles Delay)
 {
     private const long Hour = 3600 * SimDuration.NanosecondsPerSecond;
 
@@ -92,7 +92,7 @@ public sealed record Habit(long SharePerMillion, Quantiles Delay)
 }
 
 /// <summary>A scripted operator action on some nodes, outside any rollout.</summary>
-public abstract record OperatorAct(NodeSet Nodes, SimTime At)
+internal abstract record OperatorAct(NodeSet Nodes, SimTime At)
 {
     /// <summary>Whether the action takes processes down.</summary>
     public virtual bool Restarts => true;
@@ -132,7 +132,7 @@ public abstract record OperatorAct(NodeSet Nodes, SimTime At)
 }
 
 /// <summary>The condition that alerts operators.</summary>
-public enum Alarm : byte
+internal enum Alarm : byte
 {
     /// <summary>Finalization has stalled.</summary>
     NoFinalBlock,
@@ -146,7 +146,7 @@ public enum Alarm : byte
 
 /// <summary>A scripted incident response: an alert and the steps that follow it.</summary>
 /// <remarks>All times are ASSUMPTIONS: none are published for Flow.</remarks>
-public sealed record RecoveryPlan(Alarm When, IReadOnlyList<RecoveryStep> Steps)
+internal sealed record RecoveryPlan(Alarm When, IReadOnlyList<RecoveryStep> Steps)
 {
     /// <summary>How long the chain must stall before the alert fires. The default is the announced length of a planned
     /// execution pause in 2025.</summary>
@@ -161,7 +161,7 @@ public sealed record RecoveryPlan(Alarm When, IReadOnlyList<RecoveryStep> Steps)
 /// <param name="Image">Nodes that run another image restart with this one; null for none.</param>
 /// <param name="What">The repair applied to their disks while they are down; null for none. A rollback applies only to
 /// nodes that failed, contradict a seal, or have unsealed results of another image.</param>
-public sealed record RecoveryStep(NodeSet Nodes, SimDuration After, int? Image, Remedy? What);
+internal sealed record RecoveryStep(NodeSet Nodes, SimDuration After, int? Image, Remedy? What);
 
 /// <summary>An operation on a node, caused by a fault or by its operator.</summary>
 /// <param name="Number">Identifies the order type in the trace digest; a new type takes the next number.</param>

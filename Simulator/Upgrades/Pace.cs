@@ -2,7 +2,7 @@ namespace FlowSim.Upgrades;
 
 /// <summary>The distribution of upgrade times within a wave: a pure function of random draws.</summary>
 /// <remarks>A new kind needs its own record and a line in the scenario format.</remarks>
-public abstract record Pace
+internal abstract record Pace
 {
     public static readonly Pace AtOnce = new Window(SimDuration.Zero);
 

@@ -9,7 +9,7 @@ namespace FlowSim.Upgrades;
 /// <param name="MeanBetween">Mean time between two restores of a node.</param>
 /// <param name="YoungestBackup">The lower end of the uniformly distributed backup age.</param>
 /// <param name="OldestBackup">The upper end of the backup age.</param>
-public sealed record RestoreRate(
+internal sealed record RestoreRate(
     NodeSet Nodes, SimDuration MeanBetween, SimDuration YoungestBackup, SimDuration OldestBackup)
 {
     /// <summary>Restores outside this period are skipped; the others keep their times.</summary>

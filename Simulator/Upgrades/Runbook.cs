@@ -3,7 +3,7 @@ namespace FlowSim.Upgrades;
 /// <summary>A recovery in which operators diagnose each incident, repair its cause and finish the upgrade.</summary>
 /// <remarks>The upgrade leads from the run's first image to a single new release. All times are assumptions.</remarks>
 /// <param name="Release">The release's image index.</param>
-public sealed record Runbook(int Release)
+internal sealed record Runbook(int Release)
 {
     /// <summary>The maximum time that a run continues after its planned end.</summary>
     public static readonly SimDuration LongestExtension = SimDuration.FromSeconds(86_400);
@@ -55,7 +55,7 @@ public sealed record Runbook(int Release)
 }
 
 /// <summary>A step of the runbook. It ends on all nodes before the next begins.</summary>
-public enum RunbookStep : byte
+internal enum RunbookStep : byte
 {
     /// <summary>Withdraws a faulty release: a rolling upgrade is called off, and any other upgrade continues with a
     /// fixed release. Recovery waits for that fix if the upgrade has already activated, or if its activation is

@@ -6,7 +6,7 @@ namespace FlowSim.Upgrades;
 /// identifier is numeric if it parses as a signed 64-bit integer. Equal numbers with different spellings are ordered as
 /// strings. Build metadata is ignored.
 /// </remarks>
-public sealed class SemanticVersion : IComparable<SemanticVersion>
+internal sealed class SemanticVersion : IComparable<SemanticVersion>
 {
     /// <summary>Image tag suffixes that mark builds of the same code for other processors (flow-go's Makefile and
     /// image_builds.yml). Releases until 2024 also had <c>-without-netgo</c>.</summary>

@@ -6,7 +6,7 @@ namespace FlowSim.Upgrades;
 /// <remarks>Only observers and the runbook's operators read it. Nodes do not know it, and their logic must not depend
 /// on it.</remarks>
 /// <param name="Image">The index of the new reference image.</param>
-public abstract record SpecifiedChange(int Image)
+internal abstract record SpecifiedChange(int Image)
 {
     /// <summary>Whether the change applies to a block.</summary>
     /// <param name="state">The protocol state that it commits to; null if not simulated.</param>

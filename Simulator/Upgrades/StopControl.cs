@@ -1,7 +1,7 @@
 namespace FlowSim.Upgrades;
 
 /// <summary>The node state that stop control reads: finalized blocks, executed blocks and version beacons.</summary>
-public interface IExecutionKnowledge
+internal interface IExecutionKnowledge
 {
     /// <summary>The newest beacon sealed at or below a height.</summary>
     SealedBeacon? Highest(Height height);
@@ -13,7 +13,7 @@ public interface IExecutionKnowledge
 }
 
 /// <summary>What the node does after a step of its stop control.</summary>
-public enum StopEffect : byte
+internal enum StopEffect : byte
 {
     None,
 
@@ -25,7 +25,7 @@ public enum StopEffect : byte
 }
 
 /// <summary>A stop control transition: the next state and its effect.</summary>
-public readonly record struct StopStep(StopControl Control, StopEffect Effect);
+internal readonly record struct StopStep(StopControl Control, StopEffect Effect);
 
 /// <summary>Decides at which height an execution node stops executing (engine/execution/ingestion/stop).</summary>
 /// <remarks>
@@ -39,7 +39,7 @@ public readonly record struct StopStep(StopControl Control, StopEffect Effect);
 /// <param name="NodeVersion">The software version; if null, beacons are ignored.</param>
 /// <param name="ExitsAtBoundary">Whether the process exits at a beacon's stop height; always true in flow-go.</param>
 /// <param name="IsStopped">Whether the node has stopped executing.</param>
-public sealed record StopControl(SemanticVersion? NodeVersion, bool ExitsAtBoundary = true, bool IsStopped = false)
+internal sealed record StopControl(SemanticVersion? NodeVersion, bool ExitsAtBoundary = true, bool IsStopped = false)
 {
     /// <summary>How many blocks beyond the boundary this node stops; 0 in flow-go.</summary>
     public ulong Beyond { get; init; }
@@ -123,7 +123,7 @@ public sealed record StopControl(SemanticVersion? NodeVersion, bool ExitsAtBound
 }
 
 /// <summary>The origin of an execution node's stop request.</summary>
-public enum StopSource : byte
+internal enum StopSource : byte
 {
     Nobody,
     Manual,
@@ -135,7 +135,7 @@ public enum StopSource : byte
 /// <param name="Exits">Whether the process exits there, or only stops executing.</param>
 /// <param name="IsFixed">Whether it is immutable because a block was already refused.</param>
 /// <param name="LastBlock">The last block to execute; null until finalization reaches the stop height.</param>
-public readonly record struct StopBoundary(
+internal readonly record struct StopBoundary(
     Height? BeforeHeight, bool Exits, StopSource Source, bool IsFixed = false, BlockId? LastBlock = null);
 
 /// <summary>Which roles besides execution stop at a version boundary, and how many blocks past it.</summary>
@@ -143,7 +143,7 @@ public readonly record struct StopBoundary(
 /// <param name="Consensus">Consensus nodes; null when beacons do not stop them.</param>
 /// <param name="Verification">Verification nodes; null when beacons do not stop them.</param>
 /// <param name="Access">Access nodes; null when beacons do not stop them.</param>
-public sealed record RoleStops(
+internal sealed record RoleStops(
     Stretch? Collection = null, Stretch? Consensus = null, Stretch? Verification = null, Stretch? Access = null)
 {
     /// <summary>The largest stop offset of any role, in blocks.</summary>
@@ -164,7 +164,7 @@ public sealed record RoleStops(
 /// <summary>A range of block offsets past a boundary, over which a role's nodes stop in turn.</summary>
 /// <param name="First">Where the first node stops.</param>
 /// <param name="Last">Where the last node stops; equal to the first when all stop at once.</param>
-public readonly record struct Stretch(ulong First, ulong Last)
+internal readonly record struct Stretch(ulong First, ulong Last)
 {
     /// <summary>How many blocks past the boundary a node stops.</summary>
     public ulong At(Rank rank) =>
@@ -174,7 +174,7 @@ public readonly record struct Stretch(ulong First, ulong Last)
 /// <summary>A node's index within its role, in population order.</summary>
 /// <param name="Place">Zero-based.</param>
 /// <param name="Of">The role's node count.</param>
-public readonly record struct Rank(int Place, int Of)
+internal readonly record struct Rank(int Place, int Of)
 {
     public static Rank[] Among(IReadOnlyList<NodeSpec> nodes)
     {

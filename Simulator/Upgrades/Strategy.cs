@@ -5,7 +5,7 @@ namespace FlowSim.Upgrades;
 /// <summary>An upgrade strategy: how nodes behave at an upcoming software change.</summary>
 /// <remarks>An image's supported protocol state versions are a property of the image, and apply under every
 /// strategy.</remarks>
-public abstract record Strategy
+internal abstract record Strategy
 {
     /// <summary>Selects an image's execution rules for each block. Both nodes and observers use this.</summary>
     /// <param name="known">The node's version beacon index, which keeps growing.</param>
@@ -46,7 +46,7 @@ public abstract record Strategy
 }
 
 /// <summary>The event on the chain that a strategy waits for.</summary>
-public enum AwaitedEvent : byte
+internal enum AwaitedEvent : byte
 {
     Nothing,
     VersionBoundary,
@@ -55,7 +55,7 @@ public enum AwaitedEvent : byte
 }
 
 /// <summary>Which earlier version beacons a joining node learns.</summary>
-public enum BeaconKnowledge : byte
+internal enum BeaconKnowledge : byte
 {
     /// <summary>A joining node learns no earlier beacons. This is hypothetical.</summary>
     MemoryOnly,
@@ -70,7 +70,7 @@ public enum BeaconKnowledge : byte
 }
 
 /// <summary>Where the software version of a historical block is recorded.</summary>
-public enum VersionRecord : byte
+internal enum VersionRecord : byte
 {
     /// <summary>Nodes keep no record of a block's software version.</summary>
     Nothing,
@@ -84,7 +84,7 @@ public enum VersionRecord : byte
 
 /// <summary>Rolling upgrade: nodes upgrade independently, with no announcement or coordinated stop.</summary>
 /// <remarks>Correct only if the images behave identically, which nothing checks.</remarks>
-public sealed record RollingUpgrade : Strategy
+internal sealed record RollingUpgrade : Strategy
 {
     public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => new ImageBehaviours(image);
 
@@ -104,7 +104,7 @@ public sealed record RollingUpgrade : Strategy
 /// <param name="Others">The other roles that stop.</param>
 /// <param name="VerifierFlag">The stop height that a flag gives verification nodes (cmd/verification_builder.go); null
 /// without one.</param>
-public sealed record HeightCoordinatedUpgrade(
+internal sealed record HeightCoordinatedUpgrade(
     BeaconKnowledge Learning = BeaconKnowledge.Snapshot, RoleStops? Others = null, Height? VerifierFlag = null)
     : Strategy
 {
@@ -143,7 +143,7 @@ public sealed record HeightCoordinatedUpgrade(
 /// <remarks>flow-go has the lookup (fvm/environment/minimum_required_version.go), but no rule uses it yet. Outdated
 /// execution nodes stop at the boundary, as in a <see cref="HeightCoordinatedUpgrade"/>.</remarks>
 /// <param name="Flip">When the new rules take effect.</param>
-public sealed record BeaconFlagUpgrade(FlagFlip Flip = FlagFlip.WhenKnown) : Strategy
+internal sealed record BeaconFlagUpgrade(FlagFlip Flip = FlagFlip.WhenKnown) : Strategy
 {
     public override AwaitedEvent Awaits => AwaitedEvent.VersionBoundary;
 
@@ -180,7 +180,7 @@ public sealed record BeaconFlagUpgrade(FlagFlip Flip = FlagFlip.WhenKnown) : Str
 }
 
 /// <summary>When a feature flag in the version beacons takes effect.</summary>
-public enum FlagFlip : byte
+internal enum FlagFlip : byte
 {
     /// <summary>Once the node knows a beacon that shows the boundary as passed, as flow-go's code does.</summary>
     WhenKnown,
@@ -195,7 +195,7 @@ public enum FlagFlip : byte
 /// without it does not stop, and moving the height needs another image. flow-go's access nodes look up system
 /// transactions in such a height table (model/access/systemcollection/system_collection.go); its execution does not.
 /// </remarks>
-public sealed record CompiledHeightUpgrade : Strategy
+internal sealed record CompiledHeightUpgrade : Strategy
 {
     public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => new ByHeight(image);
 
@@ -218,7 +218,7 @@ public sealed record CompiledHeightUpgrade : Strategy
 /// flow-go has fields for it (state/protocol/kvstore.go), but nothing writes or reads them. The protocol version itself
 /// serves as the consensus version: all nodes compute the protocol state, so any node that lacks support for it stops.
 /// </remarks>
-public sealed record ComponentVersionUpgrade : Strategy
+internal sealed record ComponentVersionUpgrade : Strategy
 {
     public override VersionRecord Record => VersionRecord.BlockState;
 
@@ -243,7 +243,7 @@ public sealed record ComponentVersionUpgrade : Strategy
 /// the versions it supports, and a block's version selects its execution rules.</summary>
 /// <remarks>In flow-go the version governs only the state machine; tying execution to it is a convention (flow-go
 /// state/protocol/kvstore.go has fields for it that nothing reads).</remarks>
-public sealed record ProtocolVersionUpgrade : Strategy
+internal sealed record ProtocolVersionUpgrade : Strategy
 {
     public override VersionRecord Record => VersionRecord.BlockState;
 
@@ -263,7 +263,7 @@ public sealed record ProtocolVersionUpgrade : Strategy
 /// </remarks>
 /// <param name="SharePerMillion">The share of the weight that must be ready.</param>
 /// <param name="Within">For how many views a block's signal counts.</param>
-public sealed record WhenReadyUpgrade(long SharePerMillion, ulong Within) : Strategy
+internal sealed record WhenReadyUpgrade(long SharePerMillion, ulong Within) : Strategy
 {
     public override VersionRecord Record => VersionRecord.BlockState;
 
@@ -288,7 +288,7 @@ public sealed record WhenReadyUpgrade(long SharePerMillion, ulong Within) : Stra
 /// <summary>Spork: all nodes stop at once, and the network restarts from a new root with one image.</summary>
 /// <remarks>As with <see cref="HeightCoordinatedUpgrade"/>, an image executes every block by the same rules.
 /// <c>SporkRoot</c> describes the root and how it differs from a real spork's.</remarks>
-public sealed record SporkUpgrade(SporkPlan Plan) : Strategy
+internal sealed record SporkUpgrade(SporkPlan Plan) : Strategy
 {
     public override SporkPlan? Spork => Plan;
 
@@ -308,4 +308,4 @@ public sealed record SporkUpgrade(SporkPlan Plan) : Strategy
 /// <param name="At">When all processes are stopped.</param>
 /// <param name="Preparation">Time from the stop until the root is available. Each operator then adds a swap
 /// delay.</param>
-public sealed record SporkPlan(int Image, SimTime At, SimDuration Preparation);
+internal sealed record SporkPlan(int Image, SimTime At, SimDuration Preparation);

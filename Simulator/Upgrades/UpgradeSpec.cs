@@ -2,7 +2,7 @@ namespace FlowSim.Upgrades;
 
 /// <summary>All inputs that determine a run's software upgrades.</summary>
 /// <remarks>It replaces <c>PipelineSpec.Deviations</c>: each node's image determines how it executes.</remarks>
-public sealed record UpgradeSpec
+internal sealed record UpgradeSpec
 {
     /// <summary>The software builds, referenced elsewhere by index.</summary>
     public required IReadOnlyList<Image> Images { get; init; }
@@ -85,4 +85,4 @@ public sealed record UpgradeSpec
 
 /// <summary>The publication of an image.</summary>
 /// <param name="Image">The image's index.</param>
-public sealed record Release(SimTime At, int Image);
+internal sealed record Release(SimTime At, int Image);

@@ -3,7 +3,7 @@ namespace FlowSim.Upgrades;
 /// <summary>A batch of a rollout's nodes. Waves take each role's nodes in a random order.</summary>
 /// <remarks>A new kind needs its own record and a line in the scenario format.</remarks>
 /// <param name="Soak">How long to wait after its last restart before the next wave.</param>
-public abstract record Wave(SimDuration Soak)
+internal abstract record Wave(SimDuration Soak)
 {
     /// <summary>How much the wave adds to each role's cumulative target share, per million.</summary>
     public virtual long RaisePerMillion => 0;

@@ -13,7 +13,7 @@ namespace FlowSim.Analysis.Report;
 /// <param name="Title">The heading; empty for none.</param>
 /// <param name="Rows">The cells, row by row.</param>
 /// <param name="Notes">Notes on how to read the values.</param>
-public sealed record SummaryTable(
+internal sealed record SummaryTable(
     string Title, IReadOnlyList<string> Header, IReadOnlyList<IReadOnlyList<string>> Rows,
     IReadOnlyList<string> Notes)
 {

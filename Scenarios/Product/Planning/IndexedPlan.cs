@@ -21,7 +21,7 @@ internal sealed class IndexedPlan
         Sample = [.. chosen, .. others];
         ILookup<(string, string), PlannedRun> variants =
             OnePerSet(others).ToLookup(run => (run.Scenario.NameInFile, run.Set.Name));
-        foreach ((Scenario scenario, ParameterSet set, _, _) in OnePerSet(chosen))
+        foreach ((Scenario scenario, ParameterSet set) in OnePerSet(chosen).Select(run => (run.Scenario, run.Set)))
         {
             IReadOnlyList<ulong> seeds = selection.Seed is { } only ? [only]
                 : selection.FirstSeeds is { } most ? [.. scenario.Seeds.Take(most)]

@@ -7,28 +7,42 @@ using FlowSim.Specs;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>One run to simulate: a scenario, a parameter set and a seed.</summary>
-/// <param name="Scenario">The scenario, which also defines the warm-up and expectations.</param>
-/// <param name="Set">The parameter set, which also defines the run's epochs.</param>
-/// <param name="Spec">The simulator's input.</param>
-/// <param name="IsWatched">Whether the invariant oracles are enabled.</param>
-public sealed record PlannedRun(Scenario Scenario, ParameterSet Set, RunSpec Spec, bool IsWatched)
+public sealed record PlannedRun
 {
     /// <summary>The run's hashes. Lazy, because hashing is slow and a shard needs only some of them.</summary>
-    private readonly Lazy<(string Asked, string Id)> names = new(() =>
+    private readonly Lazy<(string Asked, string Id)> names;
+    private readonly Lazy<string> olderAsked;
+    private readonly Lazy<string?> writtenAsked;
+
+    internal PlannedRun(Scenario scenario, ParameterSet set, RunSpec spec, bool isWatched)
     {
-        string asked = RunId.Asked(Spec, Scenario.WarmupViews);
-        return (asked, RunId.Recorded(asked, IsWatched));
-    });
+        (Scenario, Set, Spec, IsWatched) = (scenario, set, spec, isWatched);
+        names = new(() =>
+        {
+            string asked = RunId.Asked(spec, scenario.WarmupViews);
+            return (asked, RunId.Recorded(asked, isWatched));
+        });
+        olderAsked = new(() => RunId.AskedByThirdRelease(spec, scenario.WarmupViews));
+        writtenAsked = new(() => RunId.AskedWithWrittenTimeout(spec, scenario.WarmupViews));
+    }
 
-    private readonly Lazy<string> olderAsked = new(() => RunId.AskedByThirdRelease(Spec, Scenario.WarmupViews));
+    /// <summary>The scenario, which also defines the warm-up and expectations.</summary>
+    public Scenario Scenario { get; internal init; }
 
-    private readonly Lazy<string?> writtenAsked = new(() => RunId.AskedWithWrittenTimeout(Spec, Scenario.WarmupViews));
+    /// <summary>The simulator's input.</summary>
+    public RunSpec Spec { get; init; }
+
+    /// <summary>The parameter set, which also defines the run's epochs.</summary>
+    internal ParameterSet Set { get; init; }
+
+    /// <summary>Whether the invariant oracles are enabled.</summary>
+    internal bool IsWatched { get; init; }
 
     /// <summary>The hash of the run's inputs, independent of the build.</summary>
-    public string Asked => names.Value.Asked;
+    internal string Asked => names.Value.Asked;
 
     /// <summary>The run's cache key. Planned runs with the same id are simulated once.</summary>
-    public string Id => names.Value.Id;
+    internal string Id => names.Value.Id;
 
     /// <summary>The hash of the run's inputs, then that hash as older releases computed it.</summary>
     internal IEnumerable<string> AskedByAnyRelease
@@ -88,7 +102,7 @@ public static class Plan
     /// <param name="seed">The selected seed; null for all.</param>
     /// <param name="isWatched">Whether the invariant oracles are enabled.</param>
     /// <exception cref="ScenarioException">The file has too many runs, or an error.</exception>
-    public static IReadOnlyList<PlannedRun> Sample(ScenarioFile file, ulong? seed = null, bool isWatched = true)
+    internal static IReadOnlyList<PlannedRun> Sample(ScenarioFile file, ulong? seed = null, bool isWatched = true)
     {
         if (RunLimits.Checked(file) <= SampleSize) return Of(file, isWatched);
         int seedsPerSet = Math.Max(2, SampleSize / file.Scenarios.Sum(scenario => scenario.Sets.Count));
@@ -203,7 +217,7 @@ public static class Plan
 }
 
 /// <summary>Filters the runs of a plan; a null member matches all.</summary>
-public sealed record Selection(string? Scenario, string? Set, ulong? Seed)
+internal sealed record Selection(string? Scenario, string? Set, ulong? Seed)
 {
     /// <summary>Keeps only the first N seeds of each scenario; null for all.</summary>
     public int? FirstSeeds { get; init; }

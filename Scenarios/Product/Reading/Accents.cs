@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Reading;
 /// Composes accented Latin letters (Unicode NFC), because macOS file names may store letter and accent separately.
 /// </summary>
 /// <remarks>The runtime does not normalize text in invariant globalization mode, hence this table.</remarks>
-public static class Accents
+internal static class Accents
 {
     /// <summary>For each combining accent, the base letters and their composed forms.</summary>
     private static readonly Dictionary<char, (string Letters, string Composed)> Marks = new()

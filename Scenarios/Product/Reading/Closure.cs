@@ -4,10 +4,10 @@ namespace FlowSim.Scenarios.Reading;
 /// <param name="Name">The scenario file's name in messages.</param>
 /// <param name="Root">The scenario file.</param>
 /// <param name="Included">The files it references, keyed by path as written.</param>
-public sealed record PackedFiles(string Name, byte[] Root, IReadOnlyDictionary<string, byte[]> Included);
+internal sealed record PackedFiles(string Name, byte[] Root, IReadOnlyDictionary<string, byte[]> Included);
 
 /// <summary>A scenario file and every file it references.</summary>
-public sealed class Closure
+internal sealed class Closure
 {
     private readonly Dictionary<string, byte[]> included = [];
     private readonly Dictionary<(string Mention, string? Scenario), Func<InputFile, byte[]>> excerpts = [];

@@ -3,7 +3,7 @@ using System.Text;
 namespace FlowSim.Scenarios.Reading;
 
 /// <summary>Normalizes typographic characters from editors, chats and spreadsheets to their ASCII forms.</summary>
-public static class Keyboard
+internal static class Keyboard
 {
     private const string Quotes = "\"'“”„‟«»‘’‚‹›";
 

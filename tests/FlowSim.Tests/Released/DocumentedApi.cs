@@ -10,12 +10,16 @@ internal static class DocumentedApi
     private const BindingFlags Declared = BindingFlags.DeclaredOnly | BindingFlags.Instance | BindingFlags.Static
         | BindingFlags.Public | BindingFlags.NonPublic;
 
-    /// <summary>The types that the manual's C# blocks and the rule template name.</summary>
+    /// <summary>The manual's C# blocks, and the templates of programs.</summary>
+    public static IEnumerable<(string File, string Source)> Programs() => Repository.Files(".md")
+        .SelectMany(page => Regex.Matches(Repository.Text(page), "(?s)```csharp\n(.*?)```"),
+            (page, block) => (page, block.Groups[1].Value))
+        .Concat(Repository.Files(".cs.txt").Select(template => (template, Repository.Text(template))));
+
+    /// <summary>The types that those programs name.</summary>
     public static IEnumerable<Type> Roots(IEnumerable<Type> types)
     {
-        string code = string.Concat(Repository.Files(".md")
-            .SelectMany(page => Regex.Matches(Repository.Text(page), "(?s)```csharp\n(.*?)```"))
-            .Select(block => block.Groups[1].Value).Concat(Repository.Files(".cs.txt").Select(Repository.Text)));
+        string code = string.Concat(Programs().Select(program => program.Source));
         HashSet<string> names = new(
             Regex.Matches(Regex.Replace(code, "(?m)(//|^#|^using ).*", ""), @"(?<![.\w])[A-Z]\w+")
                 .Select(name => name.Value));

@@ -1,7 +1,7 @@
 namespace FlowSim.Tests.Access;
 
 /// <summary>What an access node does with transactions and scripts, event by event.</summary>
-public sealed class AccessEngineTests
+internal sealed class AccessEngineTests
 {
     [Test]
     public void A_transaction_goes_to_one_member_after_the_other_until_three_were_tried()

@@ -4,7 +4,7 @@ using static FlowSim.Epochs.DkgProgress;
 namespace FlowSim.Tests.Epochs;
 
 /// <summary>The states of a beacon key (storage/badger/dkg_state.go, module/dkg/recovery.go).</summary>
-public sealed class BeaconKeyTests
+internal sealed class BeaconKeyTests
 {
     private const ulong Old = 7;
     private const ulong New = 8;

@@ -1,7 +1,7 @@
 namespace FlowSim.Tests.Pipeline;
 
 /// <summary>When clients call, and whom.</summary>
-public sealed class ArrivalTests
+internal sealed class ArrivalTests
 {
     private static readonly NodeSpec[] Nodes =
     [

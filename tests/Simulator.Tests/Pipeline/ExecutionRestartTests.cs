@@ -2,7 +2,7 @@ using static FlowSim.Tests.Pipeline.SomeChain;
 
 namespace FlowSim.Tests.Pipeline;
 
-public sealed class ExecutionRestartTests
+internal sealed class ExecutionRestartTests
 {
     private const int Self = 8;
 

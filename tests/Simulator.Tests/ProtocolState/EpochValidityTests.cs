@@ -1,7 +1,7 @@
 namespace FlowSim.Tests.ProtocolState;
 
 /// <summary>Sound and unsound setups and commits; the cases of flow-go's validity_test.go.</summary>
-public sealed class EpochValidityTests
+internal sealed class EpochValidityTests
 {
     private static readonly ServiceEvent.EpochSetup Setup = SomeEpochs.Setup(2, 1_100);
     private static readonly ServiceEvent.EpochCommit Commit = SomeEpochs.Commit(Setup);

@@ -1,7 +1,7 @@
 namespace FlowSim.Tests.ProtocolState;
 
 /// <summary>Epoch fallback mode; the cases of flow-go's fallback_statemachine_test.go.</summary>
-public sealed class FallbackTests
+internal sealed class FallbackTests
 {
     private const ulong Final = SomeEpochs.Final;
     private const ulong Deadline = Final - SomeEpochs.Threshold;

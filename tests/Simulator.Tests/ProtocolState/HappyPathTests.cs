@@ -2,7 +2,7 @@ namespace FlowSim.Tests.ProtocolState;
 
 /// <summary>Epochs prepared as planned; the cases of flow-go's statemachine_test.go and
 /// happy_path_statemachine_test.go.</summary>
-public sealed class HappyPathTests
+internal sealed class HappyPathTests
 {
     private const ulong Deadline = SomeEpochs.Final - SomeEpochs.Threshold;
 

@@ -1,7 +1,7 @@
 namespace FlowSim.Tests.ProtocolState;
 
 /// <summary>When a node's list of peers takes note of an ejection.</summary>
-public sealed class KnownPeersTests
+internal sealed class KnownPeersTests
 {
     private static readonly NodeId Ejected = new(1);
     private static readonly Message Said = new Message.SyncRequest(default, 0);

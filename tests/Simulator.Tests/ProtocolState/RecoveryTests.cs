@@ -2,7 +2,7 @@ namespace FlowSim.Tests.ProtocolState;
 
 /// <summary>The way out of fallback mode; the cases of flow-go's fallback_statemachine_test.go and mutator_test.go.
 /// </summary>
-public sealed class RecoveryTests
+internal sealed class RecoveryTests
 {
     private const ulong Final = SomeEpochs.Final;
     private const ulong Deadline = Final - SomeEpochs.Threshold;

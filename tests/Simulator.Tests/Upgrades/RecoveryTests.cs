@@ -2,7 +2,7 @@ namespace FlowSim.Tests.Upgrades;
 
 /// <summary>What operators do about incidents, in whole networks. Consensus nodes are 0 to 3, execution nodes 8 to 11,
 /// verification nodes 12 to 17; a block every 0.8 seconds.</summary>
-public sealed class RecoveryTests
+internal sealed class RecoveryTests
 {
     private const long Second = SimDuration.NanosecondsPerSecond;
     private const int Old = 0;

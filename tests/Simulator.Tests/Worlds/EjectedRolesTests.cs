@@ -1,7 +1,7 @@
 namespace FlowSim.Tests.Worlds;
 
 /// <summary>Who is ejected has no part in the network any more, whatever its role.</summary>
-public sealed class EjectedRolesTests
+internal sealed class EjectedRolesTests
 {
     private static readonly Role[] Roles =
         [Role.Consensus, Role.Collection, Role.Execution, Role.Verification, Role.Access];

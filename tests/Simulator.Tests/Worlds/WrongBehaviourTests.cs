@@ -4,7 +4,7 @@ namespace FlowSim.Tests.Worlds;
 /// <remarks>
 /// Execution nodes are 8 to 11, verifiers 12 to 17; the first of each are wrong. Rarely is one chunk in ten.
 /// </remarks>
-public sealed class WrongBehaviourTests
+internal sealed class WrongBehaviourTests
 {
     private const long Always = 1_000_000_000;
     private const long Rarely = Always / 10;

@@ -5,7 +5,7 @@ namespace FlowSim.Scenarios.Format;
 
 /// <summary>Expands a grid into one parameter set per strategy, test case and share of affected chunks.</summary>
 /// <param name="Text">The parsed grid.</param>
-public sealed record ScenarioGrid(WrittenGrid Text)
+internal sealed record ScenarioGrid(WrittenGrid Text)
 {
     private const double Billion = 1_000_000_000;
 

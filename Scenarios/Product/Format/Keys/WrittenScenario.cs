@@ -4,7 +4,7 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>A parsed scenario, validated section by section but not yet merged with its profile.</summary>
-public sealed record WrittenScenario(
+internal sealed record WrittenScenario(
     YamlScalar NameAt, Place At, string Question, YamlScalar Profile, YamlMapping World,
         IReadOnlyList<ulong> Seeds,
     RunLength Length, ulong? WarmupViews, Place WarmupAt, IReadOnlyList<WrittenSet> Sets,

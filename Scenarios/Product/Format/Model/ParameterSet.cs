@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Parameters">Flags and constants.</param>
 /// <param name="Epoch">The epoch schedule, which a set may override.</param>
 /// <param name="Timeline">The epochs and stop condition of the set's runs.</param>
-public sealed record ParameterSet(
+internal sealed record ParameterSet(
     string Name, Place At, Parameters Parameters, EpochPlan Epoch, Timeline Timeline)
 {
     /// <summary>Additional faults of this set, such as those of a map cell.</summary>

@@ -9,30 +9,30 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>A resolved scenario: the network model, the parameter sets to compare and the expectations.</summary>
 public sealed record Scenario
 {
-    public required string Name { get => Origin.Text; init => Origin = ScenarioName.Decode(value); }
+    internal string Name { get => Origin.Text; init => Origin = ScenarioName.Decode(value); }
 
     /// <summary>The parts of the name, which all its runs share.</summary>
     internal ScenarioName Origin { get; private init; } = null!;
 
-    public required string Question { get; init; }
+    internal string Question { get; init; } = "";
 
     internal IReadOnlyList<string> Tags { get; init; } = [];
 
     /// <summary>The name of the base profile.</summary>
-    public required string Profile { get; init; }
+    internal string Profile { get; init; } = "";
 
     /// <summary>False if the profile disables cruise control.</summary>
     internal bool ProfileHasSchedule { get; init; } = true;
 
     /// <summary>All nodes, ordered by name.</summary>
-    public required IReadOnlyList<NodeSpec> Nodes { get; init; }
+    internal IReadOnlyList<NodeSpec> Nodes { get; init; } = [];
 
-    public required Place NodesAt { get; init; }
+    internal Place NodesAt { get; init; }
 
-    public required NetworkSpec Network { get; init; }
+    internal NetworkSpec Network { get; init; } = null!;
 
     /// <summary>The scenario's overrides of the profile's network and processing settings, as text.</summary>
-    public IReadOnlyList<string> Written { get; init; } = [];
+    internal IReadOnlyList<string> Written { get; init; } = [];
 
     /// <summary>The values that a set inherits, as the keys of a set, without the <c>upgrade-study</c>.</summary>
     internal YamlMapping Inherited { get; init; } = Yaml.Mapping();
@@ -41,7 +41,7 @@ public sealed record Scenario
     internal YamlMapping OfProfile { get; init; } = Yaml.Mapping();
 
     /// <summary>Notes on assumed values and ignored input.</summary>
-    public IReadOnlyList<string> Notes { get; init; } = [];
+    internal IReadOnlyList<string> Notes { get; init; } = [];
 
     /// <summary>
     /// Warnings about input that may be misread, such as decimal commas. Commands show these even when they hide notes
@@ -80,7 +80,7 @@ public sealed record Scenario
     internal IReadOnlyList<Analysis.Result.Premise> StudyPremises { get; init; } = [];
 
     /// <summary>The <c>upgrade-study</c>'s assumptions and schedule, in paragraphs; empty without a study.</summary>
-    public IReadOnlyList<string> StudyAssumptions { get; init; } = [];
+    internal IReadOnlyList<string> StudyAssumptions { get; init; } = [];
 
     /// <summary>Those of the <see cref="StudyAssumptions"/> that an answer has under Assumptions.</summary>
     internal IReadOnlyList<string> StudySummary { get; init; } = [];
@@ -152,23 +152,23 @@ public sealed record Scenario
     internal SeedStrata? Strata { get; init; }
 
     /// <summary>The compression of real time in the runs; null if uncompressed.</summary>
-    public TimeCompression? Compression { get; init; }
+    internal TimeCompression? Compression { get; init; }
 
-    public required ProcessingSpec Processing { get; init; }
+    internal ProcessingSpec Processing { get; init; } = null!;
 
     /// <summary>The transaction pipeline; null when blocks are empty.</summary>
-    public required WrittenPipeline? Pipeline { get; init; }
+    internal WrittenPipeline? Pipeline { get; init; }
 
     /// <summary>On-chain protocol state and epochs; null when epochs and members are fixed.</summary>
-    public required WrittenProtocol? Protocol { get; init; }
+    internal WrittenProtocol? Protocol { get; init; }
 
     /// <summary>The uncertain model assumptions and their alternatives.</summary>
-    public required IReadOnlyList<Assumption> Assumed { get; init; }
+    internal IReadOnlyList<Assumption> Assumed { get; init; } = [];
 
     /// <summary>
     /// Names of the <c>conditions</c>: model variants, such as added faults, whose impact on each set is measured.
     /// </summary>
-    public required IReadOnlyList<string> Conditions { get; init; }
+    internal IReadOnlyList<string> Conditions { get; init; } = [];
 
     /// <summary>
     /// The sets that this model variant does not reach. The base case has those of all variants that the file writes.
@@ -190,10 +190,10 @@ public sealed record Scenario
     /// <summary>
     /// Names of the model variants under <c>challenge</c>, in which the comparison of the sets is repeated.
     /// </summary>
-    public required IReadOnlyList<string> Challenge { get; init; }
+    internal IReadOnlyList<string> Challenge { get; init; } = [];
 
     /// <summary>The name of this model variant; null for the scenario as written.</summary>
-    public string? World { get; init; }
+    internal string? World { get; init; }
 
     /// <summary>
     /// The names of this variant's <c>conditions</c>, comma-separated, or <c>calm</c> (the base case). Varied
@@ -206,10 +206,10 @@ public sealed record Scenario
             is { Length: > 0 } conditions ? string.Join(',', conditions) : JudgedThere.Calm;
 
     /// <summary>The name in the file, without the variant suffix.</summary>
-    public string NameInFile => Origin.InFile;
+    internal string NameInFile => Origin.InFile;
 
     /// <summary>The profile's fitted processing times.</summary>
-    public required IReadOnlyList<CalibrationInForce> Calibrations { get; init; }
+    internal IReadOnlyList<CalibrationInForce> Calibrations { get; init; } = [];
 
     /// <summary>The swept set that has the scenario's own values; null for none.</summary>
     internal Lazy<string?>? OwnCell { get; init; }
@@ -221,51 +221,51 @@ public sealed record Scenario
     internal Troubles? Troubles { get; init; }
 
     /// <summary>The faults of the sets that have none of their own.</summary>
-    public required IReadOnlyList<WrittenFault> Faults { get; init; }
+    internal IReadOnlyList<WrittenFault> Faults { get; init; } = [];
 
     /// <summary>The live changes of the set that <see cref="In"/> has applied.</summary>
     internal IReadOnlyList<WrittenLiveChange> LiveChanges { get; private init; } = [];
 
     /// <summary>Random node outages; null for none.</summary>
-    public WrittenOutage? Outages { get; init; }
+    internal WrittenOutage? Outages { get; init; }
 
     /// <summary>The Byzantine nodes of the sets that have none of their own.</summary>
-    public required IReadOnlyList<WrittenLiar> Liars { get; init; }
+    internal IReadOnlyList<WrittenLiar> Liars { get; init; } = [];
 
     /// <summary>Node images and their upgrade; null when all nodes follow the specification.</summary>
-    public WrittenUpgrade? Upgrade { get; init; }
+    internal WrittenUpgrade? Upgrade { get; init; }
 
     /// <summary>Parameter sets to compare, or the cells of the map.</summary>
-    public required IReadOnlyList<ParameterSet> Sets { get; init; }
+    internal IReadOnlyList<ParameterSet> Sets { get; init; } = [];
 
-    public required IReadOnlyList<ulong> Seeds { get; init; }
+    internal IReadOnlyList<ulong> Seeds { get; init; } = [];
 
     /// <summary>Whether <c>seeds</c> is a single number, which may have been meant as a count.</summary>
-    public required bool HasBareSeed { get; init; }
+    internal bool HasBareSeed { get; init; }
 
     /// <summary>Whether the command has continued the list of seeds in the file.</summary>
     internal bool HasAddedSeeds { get; init; }
 
-    public required RunLength Length { get; init; }
+    internal RunLength Length { get; init; } = null!;
 
     /// <summary>Initial views excluded from means.</summary>
     public required ulong WarmupViews { get; init; }
 
-    public required IReadOnlyList<Expectation> Expectations { get; init; }
+    internal IReadOnlyList<Expectation> Expectations { get; init; } = [];
 
-    public required int Format { get; init; }
+    internal int Format { get; init; }
 
     /// <summary>Whether a permanent halt is an acceptable result.</summary>
-    public required bool MayHalt { get; init; }
+    internal bool MayHalt { get; init; }
 
     /// <summary>The two-factor <c>map</c> of an outcome; null for none.</summary>
-    public ScenarioMap? Map { get; init; }
+    internal ScenarioMap? Map { get; init; }
 
     /// <summary>The <c>grid</c> of upgrade strategies and test cases; null for none.</summary>
-    public ScenarioGrid? Grid { get; init; }
+    internal ScenarioGrid? Grid { get; init; }
 
     /// <summary>The observation window for divergence; null to derive it from the planned upgrade.</summary>
-    public DivergenceWindow? DivergenceWindow { get; init; }
+    internal DivergenceWindow? DivergenceWindow { get; init; }
 
     /// <summary>The derived windows that were stored with the runs: the scenario's own, and the one that it shares with
     /// its conditions and challenges.</summary>
@@ -282,7 +282,7 @@ public sealed record Scenario
         Sets.Select(set => set.Population?.Nodes ?? Nodes).Distinct();
 
     /// <summary>The scenario with a set's overrides applied.</summary>
-    public Scenario In(ParameterSet set) =>
+    internal Scenario In(ParameterSet set) =>
         set is { Faults.Count: 0, Liars.Count: 0, Processing: null, Protocol: null, Upgrade: null, Population: null }
             and { Pipeline: null, LiveChanges.Count: 0, Troubles: null }
             ? this
@@ -302,7 +302,7 @@ public sealed record Scenario
             };
 
     /// <summary>The primary metrics, with source positions.</summary>
-    public required IReadOnlyList<YamlScalar> Decides { get; init; }
+    internal IReadOnlyList<YamlScalar> Decides { get; init; } = [];
 
     /// <summary>Where the table of round-trip times first names each region.</summary>
     internal IReadOnlyList<Place> RegionsAt { get; init; } = [];
@@ -311,16 +311,16 @@ public sealed record Scenario
     internal IReadOnlyList<string> Unchecked { get; init; } = [];
 
     /// <summary>Constraints that disqualify sets.</summary>
-    public required IReadOnlyList<WrittenLimit> Limits { get; init; }
+    internal IReadOnlyList<WrittenLimit> Limits { get; init; } = [];
 
     /// <summary>The primary metrics and equivalence margins.</summary>
-    public required Criteria Criteria
+    internal Criteria Criteria
     {
         get => Deciding(Arms.Count > 0 && field.Decides.Count == 0
             ? field with { Decides = UsualDecides(HasRunbook, StudyDecides) }
             : field);
         init;
-    }
+    } = Criteria.Usual;
 
     /// <summary>Replaces primary metrics by their expected values, where the scenario has those.</summary>
     private Criteria Deciding(Criteria written)
@@ -359,9 +359,9 @@ public sealed record Scenario
     internal bool MeasuresDowntime => (Arms.Count > 0 && HasRunbook) || NamedMetrics.Contains(WindowMetrics.Downtime);
 
     /// <summary>The <c>tune</c> parameter search; null for none.</summary>
-    public WrittenTune? Tune { get; init; }
+    internal WrittenTune? Tune { get; init; }
 }
 
 /// <summary>A profile's fitted processing time, and whether a scenario overrides it.</summary>
 /// <param name="IsReplaced">Whether the scenario overrides the calibrated cost, so that the fit does not apply.</param>
-public sealed record CalibrationInForce(Calibration Calibration, bool IsReplaced);
+internal sealed record CalibrationInForce(Calibration Calibration, bool IsReplaced);

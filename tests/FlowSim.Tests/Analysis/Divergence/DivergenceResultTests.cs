@@ -3,7 +3,7 @@ using static FlowSim.Tests.Divergence.MadeUpRuns;
 namespace FlowSim.Tests.Divergence;
 
 /// <summary>How the window counts cases, and what the result says first. The window is 100 to 400 s.</summary>
-public sealed class DivergenceResultTests
+internal sealed class DivergenceResultTests
 {
     private static IEnumerable<TestCaseData> Outcomes =>
     [

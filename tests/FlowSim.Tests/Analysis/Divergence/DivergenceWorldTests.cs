@@ -4,7 +4,7 @@ using FlowSim.Tests.Worlds;
 namespace FlowSim.Tests.Divergence;
 
 /// <summary>What the recorder says of whole networks. Execution nodes are 8 to 11.</summary>
-public sealed class DivergenceWorldTests
+internal sealed class DivergenceWorldTests
 {
     /// <summary>After ten seconds away the first block that it executes is sealed, after a moment it is not.</summary>
     [TestCase(10_000, "catch-up-forks", Detector.Checker)]

@@ -5,7 +5,7 @@ namespace FlowSim.Tests.Divergence;
 
 /// <summary>With <c>observe</c> and <c>joiners.before</c>, no other set moves a set's window, halts or divergence.
 /// <c>FLOWSIM_NEIGHBOURS</c> sets the number of simulated studies, and gives each 20 seeds.</summary>
-public sealed class GeneratedNeighbourTests
+internal sealed class GeneratedNeighbourTests
 {
     private const string Nodes = "nodes: { consensus: 3, collection: 1, execution: 5, verification: 4, access: 1 }";
 

@@ -2,7 +2,7 @@ namespace FlowSim.Tests.Divergence;
 
 /// <summary>The class of a start, fact by fact. Triggers are at heights 100 and 200; image 1 is new for the first,
 /// image 2 for both; the first was announced at 50.</summary>
-public sealed class RejoinTests
+internal sealed class RejoinTests
 {
     private static readonly SpecifiedChange First = new SpecifiedChange.FromHeight(new Height(100), 1);
     private static readonly SpecifiedChange Second = new SpecifiedChange.FromHeight(new Height(200), 2);

@@ -7,7 +7,7 @@ using static FlowSim.Tests.Divergence.UpgradeTexts;
 namespace FlowSim.Tests.Divergence;
 
 /// <summary>Rates by image and state, stuck nodes, and swaps that two kinds of case count.</summary>
-public sealed class SplitRateTests
+internal sealed class SplitRateTests
 {
     private static readonly CaseGroup TooNew = new(true, true), Old = new(false, true), New = new(true, false);
 

@@ -5,7 +5,7 @@ using FlowSim.Tests.Worlds;
 namespace FlowSim.Tests.Divergence;
 
 /// <summary>What nodes can tell afterwards of the version that holds for an old block.</summary>
-public sealed class VersionAnswerTests
+internal sealed class VersionAnswerTests
 {
     private const int Nodes = 3;
 

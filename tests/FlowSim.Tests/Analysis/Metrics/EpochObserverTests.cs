@@ -4,7 +4,7 @@ using FlowSim.Tests.Worlds;
 namespace FlowSim.Tests.Analysis;
 
 /// <summary>Figures of key generations.</summary>
-public sealed class EpochObserverTests
+internal sealed class EpochObserverTests
 {
     /// <remarks>Node 9 is no participant.</remarks>
     [TestCase("0 1", 1.0)]

@@ -1,7 +1,7 @@
 namespace FlowSim.Tests.Analysis;
 
 /// <summary>Quoted text reaches each target unchanged.</summary>
-public sealed class QuoteTests
+internal sealed class QuoteTests
 {
     private static IEnumerable<string> Samples()
     {

@@ -3,7 +3,7 @@ using System.Threading;
 namespace FlowSim.Tests.Scenarios;
 
 /// <summary>The comparison with the hourly probe, and the limits that the manual derives from it.</summary>
-public sealed class ProbeValidationTests
+internal sealed class ProbeValidationTests
 {
     private const double Margin = 0.3;
 

@@ -3,7 +3,7 @@ using System.Threading;
 namespace FlowSim.Tests.Scenarios;
 
 /// <summary>The backtest against mainnet's record: its tests and its verdicts.</summary>
-public sealed class RecordBacktestTests
+internal sealed class RecordBacktestTests
 {
     private static readonly IReadOnlyList<PlannedRun> Planned = RecordBacktest.Planned();
 

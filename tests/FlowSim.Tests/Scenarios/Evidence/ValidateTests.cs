@@ -4,7 +4,7 @@ namespace FlowSim.Tests.Scenarios;
 
 /// <summary>The page of validation, its verdicts and its mistakes.</summary>
 [Long]
-public sealed class ValidateTests
+internal sealed class ValidateTests
 {
     [Test]
     public void A_family_alone_gives_the_same_page_whatever_the_workers()

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-using System.Runtime.InteropServices;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Rules;
@@ -7,9 +5,6 @@ namespace FlowSim.Tests.Rules;
 /// <summary>The program that <c>flowsim new rule</c> writes, compiled and run as a process with workers.</summary>
 public sealed class RuleHostTests
 {
-    private static readonly string Runtime = RuntimeEnvironment.GetRuntimeDirectory();
-    private static readonly string Root = Path.GetFullPath(Path.Combine(Runtime, "..", "..", ".."));
-
     /// <summary>For the calls that are not about workers.</summary>
     private static readonly string Workers = Sizes.Of("1", full: "2");
 
@@ -39,11 +34,11 @@ public sealed class RuleHostTests
         string source = File.ReadAllText(files.PathOf("s.cs"));
         string[] options = ["--workers", "2", "--details"];
 
-        Compile(files, source);
+        UserProgram.Compile(files, source);
         Assert.That(Call(files, "run", "--workers", Workers, "--details"), Does.Contain("4 runs simulated, 0 cached"));
-        Compile(files, source.Replace("// Each node", "\n\n// Every node"));
+        UserProgram.Compile(files, source.Replace("// Each node", "\n\n// Every node"));
         Assert.That(Call(files, "run", options), Does.Contain("0 runs simulated, 4 cached"));
-        Compile(files, source.Replace("/ 4;", "/ 3; Console.Write(1);"));
+        UserProgram.Compile(files, source.Replace("/ 4;", "/ 3; Console.Write(1);"));
         Assert.That(Dotnet(files, ["host.dll", "run", "s.yaml", .. options]),
             Does.Contain("2 runs simulated, 2 cached").And.Contain("dotnet host.dll explain s.yaml"));
         Assert.That(Dotnet(files, "host.dll", "shards", "slurm", "s.yaml"),
@@ -56,7 +51,7 @@ public sealed class RuleHostTests
         using Written files = new();
         New(files);
         Install(files, "host");
-        Compile(files, File.ReadAllText(files.PathOf("s.cs")));
+        UserProgram.Compile(files, File.ReadAllText(files.PathOf("s.cs")));
         Reduce(files, ("consensus: 20", "consensus: 10"), ("1..12", "1..8"), ("time: 7m", "time: 3m"));
         string answer = Call(files, "run", "--workers", Workers);
         Assert.That(answer, Does.Contain("shipped").And.Contain("lower-gain").And.Contain("no-integrator"));
@@ -69,7 +64,7 @@ public sealed class RuleHostTests
         New(files, "own-procedure");
         Install(files, "host");
         string source = File.ReadAllText(files.PathOf("s.cs"));
-        Compile(files, source);
+        UserProgram.Compile(files, source);
         Reduce(files, ("verification: 6", "execution: 3, verification: 3"),
             ("waves: 7, over: 5m", "waves: 3, over: 3m"));
         int seeds = Sizes.Of(1, full: 2);
@@ -81,12 +76,12 @@ public sealed class RuleHostTests
 
         // A fresh run fails unless it repeats the cached one.
         Dotnet(files, ["host.dll", "run", "s.yaml", .. run, "2", "--fresh", "--set", "own-canary"]);
-        Compile(files, source.Replace("FromMinutes(30)", "FromMinutes(20)"));
+        UserProgram.Compile(files, source.Replace("FromMinutes(30)", "FromMinutes(20)"));
         Assert.That(Call(files, "run", [.. run, Workers]),
             Does.Contain($"{3 * seeds} runs simulated, {6 * seeds} cached"));
 
-        Compile(files, source.Replace("long goal", "System.Environment.Exit(0); long goal"));
-        Assert.That(Dotnet(ExitCode.BadInput, files, ["host.dll", "run", "s.yaml", .. run, "2"]),
+        UserProgram.Compile(files, source.Replace("long goal", "System.Environment.Exit(0); long goal"));
+        Assert.That(UserProgram.Dotnet(ExitCode.BadInput, files, ["host.dll", "run", "s.yaml", .. run, "2"]),
             Does.Match("the procedure 'canary' failed at [0-9.]+ s: it ended the program"));
     }
 
@@ -127,23 +122,6 @@ public sealed class RuleHostTests
     private static int New(Written files, string kind = "rule") =>
         CommandLine.Run(["new", kind, files.PathOf("s.yaml")], TextWriter.Null, TextWriter.Null);
 
-    /// <summary>The SDK's compiler alone is ten times as fast as <c>dotnet run</c>.</summary>
-    private static void Compile(Written files, string source)
-    {
-        files.With("host.cs", string.Join('\n', source.Split('\n').SkipWhile(line => line[0] == '#')
-            .Prepend("using System; using System.Collections.Generic; using System.Linq;")));
-        string compiler = Directory.GetDirectories(Path.Combine(Root, "sdk"), "10.*")
-            .Select(sdk => Path.Combine(sdk, "Roslyn", "bincore", "csc.dll")).First(File.Exists);
-        Dotnet(files,
-        [
-            compiler, "-nologo", "-noconfig", "-deterministic", "-debug:embedded", "-out:host.dll", "host.cs",
-            "-r:flowsim.dll", "-r:FlowSim.Product.dll", "-r:FlowSim.Simulator.dll", "-r:SimSharp.dll",
-            .. ((string[])["Private.CoreLib", "Runtime", "Console", "Linq"])
-                .Select(part => $"-r:{Path.Combine(Runtime, $"System.{part}.dll")}"),
-            $"-r:{Path.Combine(Runtime, "netstandard.dll")}",
-        ]);
-    }
-
     /// <summary>A command on <c>s.yaml</c> that needs no process of its own. It has one at the full size, and on
     /// Windows, which cannot delete a loaded assembly.</summary>
     private static string Call(Written files, string verb, params string[] options) =>
@@ -151,21 +129,5 @@ public sealed class RuleHostTests
             ? Dotnet(files, ["host.dll", verb, "s.yaml", .. options])
             : LoadedHost.Call(files, verb, options);
 
-    private static string Dotnet(Written files, params string[] words) => Dotnet(ExitCode.Ok, files, words);
-
-    /// <returns>The standard output, or after a failure the standard error.</returns>
-    private static string Dotnet(int code, Written files, string[] words)
-    {
-        using Process process = Process.Start(new ProcessStartInfo(Path.Combine(Root, "dotnet"), words)
-        {
-            WorkingDirectory = files.Root,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        })!;
-        System.Threading.Tasks.Task<string> error = process.StandardError.ReadToEndAsync();
-        string output = process.StandardOutput.ReadToEnd();
-        process.WaitForExit();
-        Assert.That(process.ExitCode, Is.EqualTo(code), output + error.Result.Trim());
-        return code is ExitCode.Ok ? output : error.Result;
-    }
+    private static string Dotnet(Written files, params string[] words) => UserProgram.Dotnet(ExitCode.Ok, files, words);
 }

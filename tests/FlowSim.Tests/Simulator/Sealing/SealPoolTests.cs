@@ -3,7 +3,7 @@ using static FlowSim.Tests.Upgrades.SmallUpgrade;
 namespace FlowSim.Tests.Sealing;
 
 /// <summary>A stall whose later results are approved fills the pool of candidate seals.</summary>
-public sealed class SealPoolTests
+internal sealed class SealPoolTests
 {
     [TestCase(30, HaltKind.SealPoolOverflow)]
     [TestCase(44_200, HaltKind.Sealing)]

@@ -1,7 +1,7 @@
 namespace FlowSim.Tests.Upgrades;
 
 /// <summary>Upgrades at a height that beacons announce: where they hold, and where they fail as flow-go's do.</summary>
-public sealed class HeightCoordinatedTests
+internal sealed class HeightCoordinatedTests
 {
     private static readonly HeightCoordinatedUpgrade Hcu = new(Others: new RoleStops(Verification: default(Stretch)));
 

@@ -1,7 +1,7 @@
 namespace FlowSim.Tests.Worlds;
 
 /// <summary>How long an ejected consensus node is heard, with the dynamic protocol state and before it.</summary>
-public sealed class EjectionTests
+internal sealed class EjectionTests
 {
     private const int Ejected = 1;
 

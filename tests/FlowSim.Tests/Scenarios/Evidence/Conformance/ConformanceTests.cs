@@ -1,3 +1,5 @@
+using FlowSim.Scenarios.Evidence.Conformance;
+
 namespace FlowSim.Tests.Conformance;
 
 /// <summary>The protocol types answer as flow-go did, and the replay notices when they do not.</summary>

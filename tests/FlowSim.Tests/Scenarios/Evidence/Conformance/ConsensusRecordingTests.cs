@@ -1,3 +1,5 @@
+using FlowSim.Scenarios.Evidence.Conformance;
+
 namespace FlowSim.Tests.Conformance;
 
 /// <summary>Whole runs repeat what networks of flow-go's replicas did, and the replay notices when they do not.

@@ -1,3 +1,5 @@
+using FlowSim.Scenarios.Evidence.Conformance;
+
 namespace FlowSim.Tests.Conformance;
 
 /// <summary>Each ordering ends as it did with flow-go's code, and the replay notices one that does not.</summary>

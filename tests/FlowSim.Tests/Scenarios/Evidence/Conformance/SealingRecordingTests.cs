@@ -1,3 +1,5 @@
+using FlowSim.Scenarios.Evidence.Conformance;
+
 namespace FlowSim.Tests.Conformance;
 
 /// <summary>After a divergence, runs end as networks of flow-go's sealing code did, and the replay notices when they

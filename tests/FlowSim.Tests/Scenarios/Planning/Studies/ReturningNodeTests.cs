@@ -3,7 +3,7 @@ using static FlowSim.Tests.Scenarios.Studies.SomeStudy;
 namespace FlowSim.Tests.Scenarios.Studies;
 
 /// <summary>What happens in a study's runs to an execution node that was offline across the activation.</summary>
-public sealed class ReturningNodeTests
+internal sealed class ReturningNodeTests
 {
     private const string Nodes = "nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }";
     private const string One = "of: { role: execution, count: 1 }";

@@ -1,7 +1,7 @@
 namespace FlowSim.Tests.Scenarios;
 
 /// <summary>Tests of nights after one that was accepted.</summary>
-public abstract class AcceptedNight
+internal abstract class AcceptedNight
 {
     /// <summary>The files that the first night leaves, by relative path. Each test gets a copy.</summary>
     private static readonly Lazy<(string Name, byte[] Bytes)[]> Accepted = new(AcceptTheFirstNight);

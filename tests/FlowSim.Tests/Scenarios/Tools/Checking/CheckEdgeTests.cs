@@ -1,7 +1,7 @@
 namespace FlowSim.Tests.Scenarios;
 
 /// <summary>Damaged files, too little time, and seeds that nobody tried before.</summary>
-public sealed class CheckEdgeTests : AcceptedNight
+internal sealed class CheckEdgeTests : AcceptedNight
 {
     [Test]
     public void A_damaged_baseline_is_refused_with_its_line()

@@ -2,7 +2,7 @@ namespace FlowSim.Tests.Scenarios;
 
 /// <summary>A night that went like the accepted one is silent, and any other is loud until somebody accepts it.
 /// </summary>
-public sealed class CheckTests : AcceptedNight
+internal sealed class CheckTests : AcceptedNight
 {
     /// <summary>A longer timeout costs nothing until a node is off, and then less than a very wide margin.</summary>
     private const string Judged = """

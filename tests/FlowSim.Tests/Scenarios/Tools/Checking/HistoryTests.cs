@@ -5,7 +5,7 @@ using System.Threading.Tasks;
 namespace FlowSim.Tests.Scenarios;
 
 /// <summary>Checks keep an entry per night, and pool their new seeds.</summary>
-public sealed class HistoryTests : AcceptedNight
+internal sealed class HistoryTests : AcceptedNight
 {
     private string Folder => Path.Combine(Night.Results, "s", "history");
 

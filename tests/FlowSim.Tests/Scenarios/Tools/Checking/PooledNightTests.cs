@@ -4,7 +4,7 @@ using System.Xml.Linq;
 namespace FlowSim.Tests.Scenarios;
 
 /// <summary>A pool has all nights with the same inputs, and the verdict opens with its halts.</summary>
-public sealed class PooledNightTests : AcceptedNight
+internal sealed class PooledNightTests : AcceptedNight
 {
     private const string Slow = "hotstuff-min-timeout: 3s", Slower = "hotstuff-min-timeout: 4s";
 
