@@ -19,9 +19,6 @@ internal sealed record MapCell(
     /// <summary>Counted runs in which finalization or sealing halted.</summary>
     public int Stopped { get; init; }
 
-    /// <summary>Halted runs that still satisfy the study's outcome (a limit on one metric).</summary>
-    public int MetOfStopped { get; init; }
-
     /// <summary>The name of the cell's set; empty without a counted run.</summary>
     internal string Set { get; init; } = "";
 
@@ -30,16 +27,14 @@ internal sealed record MapCell(
     /// <param name="leftOut">The number of excluded runs.</param>
     public static MapCell Of(string x, string y, Limit outcome, IReadOnlyList<Measurement> runs, int leftOut = 0)
     {
-        (int met, int metOfStopped, int unmeasured) = (0, 0, 0);
+        (int met, int unmeasured) = (0, 0);
         List<Bounded> values = [];
         foreach (Measurement run in runs)
         {
             Bounded? value = outcome.ValueOf(run);
             if (value is { } measured) values.Add(outcome.IsDistance ? measured.Magnitude : measured);
             else unmeasured++;
-            if (!outcome.IsMet(value)) continue;
-            met++;
-            if (Harm.Halt.IsIn(run)) metOfStopped++;
+            if (outcome.IsMet(value)) met++;
         }
 
         return new MapCell(x, y, runs.Count, met, unmeasured, leftOut,
@@ -47,7 +42,6 @@ internal sealed record MapCell(
             Statistics.Median.Of(values, outcome.Metric.Unit))
         {
             Stopped = runs.Count(Harm.Halt.IsIn),
-            MetOfStopped = metOfStopped,
             Set = runs.Count == 0 ? "" : runs[0].Key.Set,
         };
     }

@@ -40,11 +40,18 @@ internal static class Shorthands
 
         public static PageScenario Of(string question, JudgedStudy judged, IReadOnlyList<Measurement> runs,
             Costs? costs, IReadOnlySet<string> named, PageCommand repeat) =>
-            new(judged.Study.Scenario, question, [], null, judged.Study.Sets, repeat,
+            new(judged.Study.Scenario, question, judged.Study.Sets, repeat,
                 PageScenario.PicturesOf(judged, runs, costs), Margins.Of(judged, named));
 
         public PageScenario With(ScenarioResult result, JudgedStudy? judged = null) => page.With(
             result, judged, new AnswerContext(page.Repeat.File, page.Repeat.Options) { Seeds = page.Repeat.Seeds });
+    }
+
+    extension(Statement statement)
+    {
+        /// <summary>A line for each error and warning.</summary>
+        public IReadOnlyList<string> Failures => [.. statement.Diagnostics
+            .Where(finding => finding.Severity is not FindingSeverity.Note).Select(finding => finding.Line)];
     }
 
     extension(SheetStep step)

@@ -14,7 +14,7 @@ internal static class Composer
         Claims? lead = all.FirstOrDefault(Leads);
         bool tellsOutcomes = AnswerForm.IsOfOutcomes(result);
         AnswerClaim[] problems = tellsOutcomes ? [] : [.. GravestProblems.Of(result, diagnostics, lead)];
-        return new Statement("")
+        return new Statement
         {
             Claims =
             [

@@ -29,7 +29,7 @@ public sealed class AddedDelayTests
         sources.Extend("Simulator/Network/NetworkSpec.cs", "GossipSpec? Gossip { get; init; }", Property);
         sources.Extend("Simulator/Network/Links.cs", "spec.OneWay[i]",
             ".Select(time => time < 0 ? time : time + spec.StackDelay.Nanoseconds)");
-        sources.Extend(Format, "public static class NetworkFormat\n{", """
+        sources.Extend(Format, "internal static class NetworkFormat\n{", """
             private static readonly Field<SimDuration> StackDelay = new("stack-delay", Applies.Always,
                 Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(60)), "Delay of every message.", "0s");
             """);

@@ -12,7 +12,8 @@ public sealed class ProfileConverterTests
 {
     private const string Find = "FlowSim.Analysis.Measures.Measurement.Find";
 
-    private static readonly MethodInfo Found = typeof(Measurement).GetMethod(nameof(Measurement.Find))!;
+    private static readonly MethodInfo Found =
+        typeof(Measurement).GetMethod(nameof(Measurement.Find), BindingFlags.Instance | BindingFlags.NonPublic)!;
     private static readonly Symbols Program = new([typeof(Measurement).Assembly, typeof(object).Assembly]);
 
     private static readonly string Text = $"""

@@ -14,7 +14,7 @@ public sealed class SummaryTests
             Is.Not.EqualTo("Release"), "a Release build has no documentation file");
         HashSet<string> told = Summaries(assembly);
         string[] types = [.. assembly.GetExportedTypes().Select(type => type.FullName!.Replace('+', '.'))];
-        Assert.That(types, Is.Not.Empty);
+        Assert.That(told, Is.Not.Empty);
         Assert.That(types.Where(type => !told.Contains("T:" + type)), Is.Empty);
     }
 

@@ -185,7 +185,8 @@ public sealed class PageInBrowserTests
         await Show(SomePage.Comparison);
         await report.ChooseTab("All metrics");
         await report.Page.EvaluateExpressionAsync("scrollTo(0, 200)");
-        await Show(SomePage.Comparison with { Parts = null, Answer = ["It takes 1.5 s."], Against = null });
+        await Show(
+            SomePage.Comparison with { Parts = SomePage.Comparison.Parts! with { Answer = ["It takes 1.5 s."] } });
         Assert.That(await report.Text("#views [aria-pressed=true]"), Is.EqualTo("All metrics"));
         Assert.That(await report.Value<int>("scrollY"), Is.EqualTo(200));
         await report.ChooseTab("Answer");

@@ -293,8 +293,8 @@ public sealed class RunTabTests
         }
     }
 
-    private static byte[] PageOf(PlayedRun run) => SomePage.Of([new PageScenario("tiny", "?", [], null, [],
-        new PageCommand("s.yaml", ""), [Software.Of([run], [run.Run.Key.Set], ["set"], set => [set])], null)]);
+    private static byte[] PageOf(PlayedRun run) => SomePage.Of(
+        [SomePage.WithOnly("tiny", Software.Of([run], [run.Run.Key.Set], ["set"], set => [set]))]);
 
     private async Task<OpenReport> Open(Tiny tiny, bool hasAxe = false)
     {

@@ -29,12 +29,18 @@ internal static class SomePage
         Compared(["alone"], []) with { Name = "alone" },
         Compared(["base", "steady"], [SomeCosts("tx-seal-p50"), SomeCosts("finality-p50")]) with { Name = "costs" },
         Comparison with { Name = "in-parts", Pictures = [] },
-        new("fleet", Hostile, [], null, [], Repeat, [Upgraded(7)], null),
-        new("thousand", Hostile, [], null, [], Repeat, [Upgraded(200)], null),
-        new("map", Hostile, [], null, [], Repeat, [Map.Of(SomeMap(), ["a", "b", "c", "d"])], null),
-        new("tables", Hostile, [], null, [], Repeat, [new Tables([MapTable.Of(SomeMap()), MapTable.Of(SomeMap())])],
-            null),
+        WithOnly("fleet", Upgraded(7)), WithOnly("thousand", Upgraded(200)),
+        WithOnly("map", Map.Of(SomeMap(), ["a", "b", "c", "d"])),
+        WithOnly("tables", new Tables([MapTable.Of(SomeMap()), MapTable.Of(SomeMap())])),
     ];
+
+    /// <summary>A scenario with one picture and an empty answer.</summary>
+    public static PageScenario WithOnly(string name, Panel picture) => new(name, Hostile, [], Repeat, [picture], null)
+    {
+        Parts = new PageAnswer([], [], null, null, [], [], []),
+        Codes = [],
+        Triage = new Triage([]),
+    };
 
     /// <summary>The page as text.</summary>
     public static byte[] Of(IReadOnlyList<PageScenario> scenarios, bool isOfCheck = false)
@@ -64,7 +70,7 @@ internal static class SomePage
     {
         Measurement[] calm = [.. Enumerable.Range(1, 10).Select(seed => Run("base", (ulong)seed, 0.8))];
         Measurement[] there = [.. Enumerable.Range(1, 10).Select(seed => Run("base", (ulong)seed, 0.9))];
-        return CostStudy.Of(new RunsThere(CostTable.Calm, calm), [new RunsThere("behind", there)],
+        return CostStudy.Of(new RunsThere(JudgedThere.Calm, calm), [new RunsThere("behind", there)],
             MetricCatalogue.Named(metric));
     }
 

@@ -90,7 +90,7 @@ internal sealed partial class FormatAgreement
         if (result.All("expectations").Any(one => one.Number("missed") > 0)
             != problems.Any(one => one.Text("kind") is "expectation-missed"))
             yield return "the missed expectations are not the listed problems";
-        if (hasFailed && html.All("failures").Length == 0) yield return "the HTML report shows no failure";
+        if (hasFailed && html.Findings().Length == 0) yield return "the HTML report shows no failure";
     }
 
     private IEnumerable<string> Cache()

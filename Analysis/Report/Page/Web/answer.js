@@ -12,17 +12,6 @@
  */
 
 /**
- * A scenario without a result has only sentences.
- * @param {Scenario} scenario
- * @returns {AnswerParts}
- */
-const partsOf = ({ parts, answer, against, failures }) => parts ?? {
-  errors: [], answer: [...answer, ...against ? [against] : []], results: null, assumptions: [], next: [],
-  problems: failures.length === 0 ? null
-    : { caption: '', corner: '', columns: [], rows: [], sentences: failures, notes: [] },
-};
-
-/**
  * A text whose closing interval, remark or code is set in small type. Short parts do not wrap.
  * @param {string} text
  */
@@ -207,7 +196,7 @@ const arrangeLead = (host, lead, words, drawPicture) => {
  * @returns {Tab[]} None without an answer.
  */
 const answerTab = scenario => {
-  const { errors, answer, results, problems, sets = [], bounds = [], assumptions, next } = partsOf(scenario);
+  const { errors, answer, results, problems, sets = [], bounds = [], assumptions, next } = scenario.parts;
   const { overview, ofSubject } = scenario;
   /** @type {(texts: string[], attributes: Attributes) => HTMLElement} */
   const paragraphs = (texts, attributes) => element('div', attributes, ...answerLines(texts));
@@ -215,7 +204,7 @@ const answerTab = scenario => {
   /** @param {HTMLElement} host */
   const draw = host => {
     // In `watch`, the cards and the picture follow the Answer, at full width.
-    const isLive = overview && scenario.parts && overview.numbers.length > 0;
+    const isLive = overview && overview.numbers.length > 0;
     const own = ofSubject ? [ofSubject.headline, ...ofSubject.drawbacks] : [];
     const words = element('div', { class: 'said-first' }, paragraphs(errors, { id: 'errors', class: 'bad' }),
       paragraphs(answer, { id: 'answer' }), ...isLive ? [statsOf(overview)] : []);
@@ -236,5 +225,5 @@ const answerTab = scenario => {
   const hint = problems?.rows.some(row => row.cells.some(cell => cell.run))
     ? 'A cell of "What happened" opens such a run.' : '';
   const hints = [pictures[0]?.hint, hint].filter(Boolean).join(' ');
-  return scenario.parts || answer.length > 0 ? [{ title: 'Answer', hint: hints, isBare: true, draw }] : [];
+  return errors.length + answer.length > 0 ? [{ title: 'Answer', hint: hints, isBare: true, draw }] : [];
 };

@@ -31,7 +31,7 @@ const barCells = rows => {
 };
 
 /** @param {ResultBlock} block */
-const blockOf = ({ title, caption, headings, rows, notes }) => {
+const blockOf = ({ caption, headings, rows, notes }) => {
   const fields = blockFields.filter(field => rows.some(row => row[field])), bars = barCells(rows);
   const head = element('tr', {}, element('td'), ...bars.slice(0, 1).map(() => element('td', { class: 'barred' })),
     ...fields.map(field => element('th', { scope: 'col', 'data-field': field }, headings[blockFields.indexOf(field)])));

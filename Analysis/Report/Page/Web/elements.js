@@ -158,7 +158,7 @@ const download = (plot, title) => {
     ...[...plot.querySelectorAll('.note')].map(one => one.textContent ?? ''),
     ...setNotes(`${title}\n${labelsIn(plot)}`, page.scenarios).map(({ names, text }) => `${names}: ${text}`),
     // The details open with the study's size.
-    ...studies.flatMap(one => [one.question, ...one.details?.sentences.slice(0, 1) ?? [], ...one.parts?.errors ?? []]),
+    ...studies.flatMap(one => [one.question, ...one.details?.sentences.slice(0, 1) ?? [], ...one.parts.errors]),
   ].flatMap(text => linesOf(text, width - 2 * edge, 13));
   const bottom = top + chart.viewBox.baseVal.height, height = bottom + line * notes.length + edge;
   const file = shape('svg', { width, height, viewBox: `0 0 ${width} ${height}`, 'font-family': card.fontFamily },

@@ -5,7 +5,7 @@
  * @typedef {{ numbers: KeyNumber[], symptoms?: string[], charts: Panel[], more?: Panel[] }} Overview
  * @typedef {{ sentences: string[], tables: Table[], findings?: string[], notes: string[],
  *   blocks?: ResultBlock[] }} Details
- * @typedef {{ rank: number, findings: number[], isUnexpected?: boolean }} Triage
+ * @typedef {{ rank: number, findings: number[], isUnexpected: boolean }} Triage
  */
 
 /** @param {KeyNumber} key */
@@ -85,27 +85,17 @@ const findingLeads = ['A check failed in', 'The network had symptoms in',
   'Nodes diverged in', 'Nodes ran the wrong rules without diverging in'];
 
 /**
- * A scenario without a result has no triage.
- * @param {Scenario} scenario
- * @returns {Triage}
- */
-const triageOf = ({ triage, failures }) => triage ?? { rank: failures.length > 0 ? -1 : 0, findings: [] };
-
-/** @param {Scenario} scenario */
-const isUnexpected = scenario => scenario.triage?.isUnexpected ?? scenario.failures.length > 0;
-
-/**
  * A sentence for each finding of a file, most severe first. They lead only if one is unexpected.
  * @param {Scenario[]} scenarios
  * @param {string} count All of them, in words.
  */
 const findingsOf = (scenarios, count) => {
   const all = findingLeads.flatMap((lead, finding) => {
-    const names = scenarios.filter(one => triageOf(one).findings.includes(finding)).map(one => one.name);
+    const names = scenarios.filter(one => one.triage.findings.includes(finding)).map(one => one.name);
     return names.length === 0 ? []
       : [`${lead} ${names.length} of ${count}${names.length > 3 ? '' : `: ${names.join(', ')}`}.`];
   });
-  const unexpected = scenarios.filter(isUnexpected).length;
+  const unexpected = scenarios.filter(one => one.triage.isUnexpected).length;
   if (unexpected === 0) return [`Answers to ${scenarios.length} questions`, ...all, 'No check failed.'];
   return all.length > 0 ? all : [`${unexpected} of ${count} with a warning.`];
 };
@@ -121,7 +111,8 @@ const runsOf = scenario => scenario.pictures.flatMap(one =>
  * @param {Overview | null} check
  */
 const showFile = (scenarios, check) => {
-  const unexpected = scenarios.filter(isUnexpected).sort((one, other) => triageOf(one).rank - triageOf(other).rank);
+  const unexpected = scenarios.filter(one => one.triage.isUnexpected)
+    .sort((one, other) => one.triage.rank - other.triage.rank);
   const news = document.getElementById('news');
   const changed = scenarios.filter(one => one.name === document.getElementById('changes')?.dataset.opens);
   const count = `${scenarios.length} scenario${scenarios.length === 1 ? '' : 's'}`;

@@ -11,13 +11,10 @@
  * @typedef {object} Scenario `PageScenario` in C#, plus the reader's selections.
  * @property {string} name
  * @property {string} question
- * @property {string[]} answer The answer, then its details.
- * @property {string | null} against
  * @property {{ headline: string, drawbacks: string[] }} [ofSubject] About the set on the cards, if
  *   the answer is about another.
- * @property {string[]} failures
- * @property {AnswerParts | null} parts Null without a result.
- * @property {string[] | null} [codes] Those of all problems.
+ * @property {AnswerParts} parts
+ * @property {string[]} codes Those of all problems.
  * @property {string[]} sets
  * @property {Record<string, string>} [descriptions] By set.
  * @property {Record<string, string>} [values] By set, the values in which the sets differ.
@@ -25,7 +22,7 @@
  * @property {{ file: string, options: string, seeds?: string }} repeat
  * @property {Panel[]} pictures
  * @property {Panel | null} beside
- * @property {Triage | null} [triage]
+ * @property {Triage} triage
  * @property {Panel | null} main
  * @property {Overview | null} [overview]
  * @property {Details | null} [details]

@@ -5,7 +5,7 @@ const selfContained = ['timecharts', 'divergencepicture', 'runpicture'];
 
 /** The line with a scenario's name, the kinds of its problems and its replay. @param {Scenario} scenario */
 const summaryFoot = scenario => {
-  const found = scenario.codes?.map(code => code.replaceAll('-', ' ')) ?? scenario.failures;
+  const found = scenario.codes.map(code => code.replaceAll('-', ' '));
   const parts = [
     element('span', { class: 'name' }, scenario.name),
     ...found.length > 0 ? [element('span', { class: 'problems' }, `Problems: ${found.join(', ')}`)] : [],
@@ -21,11 +21,11 @@ const summaryFoot = scenario => {
  * @param {Scenario} scenario
  */
 const drawSummary = (list, scenario) => {
-  const { errors, answer } = partsOf(scenario), figure = element('div', { class: 'charts main figure' });
+  const { errors, answer } = scenario.parts, figure = element('div', { class: 'charts main figure' });
   const words = element('div', {},
     element('h2', {}, button(() => goTo(scenario.name), { class: 'link' }, scenario.question || scenario.name)),
     ...errors.map(text => element('p', { class: 'bad' }, text)),
-    element('div', { class: 'said' }, ...answerLines(scenario.parts ? answer : answer.slice(0, 1))),
+    element('div', { class: 'said' }, ...answerLines(answer)),
     summaryFoot(scenario));
   list.append(element('li', { class: 'lead' }, words, figure));
   // Every row gets the room that the first has on the screen.

@@ -15,7 +15,7 @@ public sealed class ShortlistTests
     public void A_set_is_out_where_its_interval_lies_beyond_a_limit_and_open_where_it_holds_it()
     {
         var limits = (SetLimit[])[new(new Limit(Metric, null, 2), null, [])];
-        Shortlist list = Shortlist.Of(limits, [Calm], Criteria.Usual.Deciding);
+        Shortlist list = Shortlist.Of(limits, [Calm]);
         Assert.That(list.Sets.Select(set => (set.Set, set.IsIn, set.IsOut)),
             Is.EqualTo(new[] { ("slow", false, true), ("middle", false, false), ("fast", true, false) }));
         Assert.That(list.Sets.SelectMany(LimitResult.Of).Select(limit => (limit.Set, limit.State, limit.Runs)),
@@ -31,7 +31,7 @@ public sealed class ShortlistTests
         static string[] Out(params string[] conditions)
         {
             var limits = (SetLimit[])[new(new Limit(Metric, null, 2.1), null, conditions)];
-            return [.. Shortlist.Of(limits, [Calm, Storm], Criteria.Usual.Deciding).Sets
+            return [.. Shortlist.Of(limits, [Calm, Storm]).Sets
                 .Where(set => set.IsOut).Select(set => set.Set)];
         }
     }
@@ -50,7 +50,7 @@ public sealed class ShortlistTests
                 }]);
         JudgedStudy judged = JudgedStudy.Of(calm.Runs, criteria) with
         {
-            Shortlist = Shortlist.Of(limits, [calm], criteria),
+            Shortlist = Shortlist.Of(limits, [calm]),
         };
         Assert.That(Decision.Of(judged).Winners, Is.EqualTo(new[] { "some" }));
     }
@@ -59,7 +59,7 @@ public sealed class ShortlistTests
     public void A_limit_can_be_on_the_difference_from_a_set()
     {
         var limit = new SetLimit(new Limit(Metric, null, -0.5), "slow", []);
-        Shortlist list = Shortlist.Of([limit], [Storm], Criteria.Usual.Deciding);
+        Shortlist list = Shortlist.Of([limit], [Storm]);
         Assert.That(list.Sets.Select(set => set.IsIn), Has.All.True);
         Assert.That(limit.Text, Is.EqualTo("mean-view-time − that of slow ≤ -0.5 s"));
         Breach breach = new SetLimit(new Limit(Metric, 0, null), "slow", []).Of("fast", Storm)!;

@@ -114,7 +114,7 @@ public sealed class TuneStudyTests
         ];
         return JudgedStudy.Of(runs, criteria) with
         {
-            Shortlist = Shortlist.Of([Limit], [new RunsThere(JudgedThere.Calm, runs)], criteria),
+            Shortlist = Shortlist.Of([Limit], [new RunsThere(JudgedThere.Calm, runs)]),
         };
     }
 }

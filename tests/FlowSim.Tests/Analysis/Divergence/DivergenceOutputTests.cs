@@ -62,13 +62,6 @@ public sealed class DivergenceOutputTests
     }
 
     [Test]
-    public void New_columns_follow_those_of_release_0_2_0()
-    {
-        Assert.That(Text("divergence-cases.csv"), Does.Contain(",run-end [s],file,program,state-height,"));
-        Assert.That(Text("divergence-rates.csv"), Does.Contain(",window-until [s],file,program,stuck,"));
-    }
-
-    [Test]
     public void Under_hcu_restores_diverge_and_plain_restarts_do_not()
     {
         Assert.That(cases.Where(row => IsOf(row, "hcu") && row["diverged"] is "1").Select(row => row["kind"]),

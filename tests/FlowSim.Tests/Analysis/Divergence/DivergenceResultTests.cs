@@ -52,6 +52,7 @@ internal sealed class DivergenceResultTests
             Values = [new("recovered-outages", outages), new("outage-time", 140 * outages),
                 new(DivergenceMetrics.SealingLost.Name, 140 * outages)],
             Upgrade = new UpgradeCourse(At(500), [], [new LayerCourse("sealing", stalls, stalls)]),
+            Health = new Health { Repairs = stalls },
         });
         Assert.That(DivergenceText.Failures(result, isShort: true),
             Has.Exactly(warns ? 1 : 0).EndsWith("[outside-window]"));

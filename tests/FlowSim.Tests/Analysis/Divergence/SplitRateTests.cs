@@ -124,7 +124,7 @@ internal sealed class SplitRateTests
         Assert.That(Text("divergence-cases.csv").Split('\n').Where(row => row.Contains(",stuck,0,0,")),
             Has.Exactly(stuck).Items.And.All.Contain(",execution,join,old,"));
         Assert.That(Text("divergence-groups.csv"),
-            Does.Match(FormattableString.Invariant($",execution,join,0,0,.*,{stuck},,0,old,new,\n")));
+            Does.Match(FormattableString.Invariant($",execution,join,0,0,.*,{stuck},,0,old,new,,")));
 
         string Text(string name) => File.ReadAllText(Path.Combine(tiny.Derived, name));
     }

@@ -14,7 +14,7 @@ public sealed class WithoutUpgradeTests
         Assert.That(code, Is.EqualTo(ExitCode.Ok), error);
         Assert.That(tiny.Problems(), diverges ? Is.EqualTo(new[] { ("divergence", "base", 1, 1) }) : Is.Empty);
         Assert.That(output.Contains("Warning: Nodes diverged"), Is.EqualTo(diverges));
-        Assert.That(tiny.Html().Texts("failures"), Has.Exactly(diverges ? 1 : 0).EndsWith("[divergence]"));
+        Assert.That(tiny.Html().Findings(), Has.Exactly(diverges ? 1 : 0).EndsWith("[divergence]"));
     }
 
     [Test]

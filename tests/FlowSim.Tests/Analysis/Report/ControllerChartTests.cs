@@ -144,7 +144,7 @@ public sealed class ControllerChartTests
         Measurement[] runs = [.. sets.Select(set => Noisy(set.Set, 1, 6_500))];
         var judged = JudgedStudy.Of(runs, new Criteria([ViewTimes.Mean.Name], new Dictionary<string, Margin>()));
         Controller chart = new(ControllerRuns.Of(runs.Select(run => (run, (RunSpec?)null)))!);
-        PageScenario page = new PageScenario("sweep", "", [], null, judged.Study.Sets, new PageCommand("s.yaml", ""),
+        PageScenario page = new PageScenario("sweep", "", judged.Study.Sets, new PageCommand("s.yaml", ""),
             [.. PageScenario.PicturesOf(judged, runs, null), chart, Sliders.Of(sets)!],
             Margins.Of(judged, new HashSet<string>())).With(SetEvaluation.Of(judged), judged);
         Assert.That(chart.Seeds[0].Sets.Select(lane => lane.IsCut), Is.All.True);

@@ -212,7 +212,7 @@ public sealed class ProcessTests
         (int code, string output, string error) = Start(
             "export DOTNET_EnableWriteXorExecute=0; trap '' XFSZ; ulimit -f 24;",
             "run s.yaml --out results --workers 1 --figures", tiny);
-        Assert.That(error, Does.Match(@"^results/s/tiny: not written: result\.json, .*\.png.* \(.+\)\n"
+        Assert.That(error, Does.Match(@"^results/s/tiny: not written: .*\.png.*result\.json \(.+\)\n"
             + @"results/s\.html: not written \(.+\)\n$"));
         Assert.That(output, Does.Contain("The expectation is met.").And.Contain("\n4 runs simulated, "));
         Assert.That(code, Is.EqualTo(ExitCode.InputOutputFailure));
@@ -282,7 +282,7 @@ public sealed class ProcessTests
         using Tiny tiny = new();
         Start("", $"{check} --accept first", tiny);
         string kept = Path.Combine(tiny.Results, "s", "program");
-        Directory.Move(Directory.GetDirectories(kept).Single(), Path.Combine(kept, "older"));
+        Directory.Move(Directory.GetDirectories(kept).Single(), Path.Combine(kept, "0123456789ab"));
         string baseline = tiny.PathOf("s.baseline");
         File.WriteAllText(baseline, Regex.Replace(File.ReadAllText(baseline), "[0-9a-f]{32}", new string('0', 32)));
         Assert.That(Start("", check, tiny).Error,
@@ -291,7 +291,7 @@ public sealed class ProcessTests
         // It is asked too if somebody changed the file, as the program may have changed the same run.
         Start("", $"{check} --accept restored", tiny);
         Directory.Move(Path.Combine(kept, Path.GetFileName(Directory.GetDirectories(kept).Single())),
-            Path.Combine(kept, "older"));
+            Path.Combine(kept, "0123456789ab"));
         File.WriteAllText(tiny.Scenario, Tiny.Text.Replace("timeout: 3s", "timeout: 900ms", StringComparison.Ordinal));
         (int code, _, string error) = Start("", check, tiny);
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed), error);

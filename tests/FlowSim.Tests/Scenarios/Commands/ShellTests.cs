@@ -39,9 +39,10 @@ public sealed class ShellTests
     [Test]
     public void Colours_change_no_word_and_no_column()
     {
-        Statement statement = new("better, or worse?")
+        Statement statement = new()
         {
-            Failures = ["HALT  a"],
+            Claims = [new AnswerClaim(Topic.Study, ClaimRank.Conclusion, "better, or worse?")],
+            Diagnostics = [new Diagnostic("", FindingSeverity.Error, "HALT  a")],
             Tables = [new SummaryTable("", ["", "b"], [["worse", "x"], ["a", "worse"]], []) { Tones = [Tone.Good] }],
         };
         using StringWriter terminal = new(), pipe = new();

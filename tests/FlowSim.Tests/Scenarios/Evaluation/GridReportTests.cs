@@ -125,7 +125,8 @@ public sealed class GridReportTests
     private static GridStudy Report(IReadOnlyList<PlannedRun> runs, PlannedRun? cut = null)
     {
         (PlannedRun, RunRecord)[] on = [.. runs.Select(run => (run, Record(run, run == cut)))];
-        return GridReport.Of(new OnRecord(runs[0].Scenario, runs.Count, on), runs[0].Scenario.Grid!);
+        return GridReport.Of(new OnRecord(runs[0].Scenario, runs.Count, RunCompletion.TakeAsGiven(on)),
+            runs[0].Scenario.Grid!);
     }
 
     private static RunRecord Record(PlannedRun run, bool isCut)

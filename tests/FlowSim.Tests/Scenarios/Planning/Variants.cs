@@ -70,7 +70,9 @@ internal static class Variants
 
     private static IEnumerable<(string, object?)> Filled(Type type)
     {
-        PropertyInfo[] properties = [.. type.GetProperties().Where(property => property.CanWrite)];
+        BindingFlags access = BindingFlags.Instance | BindingFlags.Public
+            | (type == typeof(RunSpec) ? BindingFlags.NonPublic : default);
+        PropertyInfo[] properties = [.. type.GetProperties(access).Where(property => property.CanWrite)];
         object?[] first = [.. properties.Select(property => Of(property.PropertyType).First().Value)];
         yield return ("", Made(type, properties, first));
         for (int i = 0; i < properties.Length; i++)

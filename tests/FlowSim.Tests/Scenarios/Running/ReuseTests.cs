@@ -25,7 +25,8 @@ public sealed class ReuseTests
         Assert.That(edited, Is.Not.EqualTo(Tiny.Text));
         File.WriteAllText(tiny.Scenario, edited);
         (int code, string output, string error) = tiny.Run();
-        Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
+        Assert.That(code, Is.EqualTo(ExitCode.Ok));
+        Assert.That(error, from is "name: tiny" ? Does.Contain("no longer has the scenario tiny") : Is.Empty);
         Assert.That(output, Does.Contain($"\n{simulated} run{(simulated == 1 ? "" : "s")} simulated, "));
     }
 

@@ -69,7 +69,7 @@ public sealed class GossipFailureTests
     {
         Assert.That(output, Does.Contain(label));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "summary.md")), Does.Contain(label));
-        Assert.That(tiny.Html().Texts("failures"), Has.Some.StartWith(label));
+        Assert.That(tiny.Html().Findings(), Has.Some.StartWith(label));
         Assert.That(tiny.Run().Output, Does.Contain(label).And.Contain("0 runs simulated"), "the record has it");
     }
 

@@ -31,7 +31,7 @@ public sealed class PeriodFileTests
             .Bounds.Single().Verdict.ToString(), Is.EqualTo(verdict));
 
     [Test, Long]
-    public void Files_end_with_the_periods_and_a_baseline_keeps_a_named_one()
+    public void Files_have_the_periods_and_a_baseline_keeps_a_named_one()
     {
         using Tiny study = new(Text($"name: tiny; {Late}; decides: [{P50}, {P99}:recovery]; "
             + $"sets: [ {{ name: a }}, {{ name: b, {LowGains} }} ]"));
@@ -41,12 +41,11 @@ public sealed class PeriodFileTests
         {
             IEnumerable<bool> isOfPeriod = CsvRow.Read(study.Derived, file).Select(row =>
                 PeriodMetrics.All.Any(metric => row["metric"].StartsWith(metric.Name, StringComparison.Ordinal)));
-            Assert.That(isOfPeriod, Is.Ordered.And.Member(true), file);
+            Assert.That(isOfPeriod, Has.Member(true).And.Member(false), file);
         }
 
         CsvRow run = CsvRow.Read(study.Derived, "all-runs.csv")[0];
         Assert.That(run.Number(P50), Is.InRange(run.Number($"{P50}:after"), run.Number($"{P50}:recovery")));
-        Assert.That(run.Headings.TakeWhile(name => name is not "program"), Has.None.Contains(":"));
         study.AsTyped("check", "--accept", "first");
         Assert.That(File.ReadAllText(study.PathOf("s.baseline")), Does.Contain($"{P99}:recovery"));
         Assert.That(study.AsTyped("check").Code, Is.Zero);

@@ -58,7 +58,7 @@ public sealed class CommitteeSizeTests
         Assert.That(result.All("estimates").Select(one => one.Part("versusBaseline")), Is.All.Null);
         string[] formats =
         [
-            result.Text("answer")!, string.Join(' ', tiny.Html().Texts("answer")), output,
+            result.Text("answer")!, string.Join(' ', tiny.Html().Sentences()), output,
             File.ReadAllText(Path.Combine(tiny.Derived, "compare.md")),
         ];
         Assert.That(formats.Select(Wording.Flat),
@@ -101,7 +101,7 @@ public sealed class CommitteeSizeTests
         SetLimit limit = new(new Limit(MetricCatalogue.Named(P50), null, 1), null, []);
         JudgedStudy judged = JudgedStudy.Of(runs, criteria) with
         {
-            Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)], criteria),
+            Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)]),
         };
         Assert.That(ResultText.Of(SetEvaluation.Of(judged)).Answer, Does.StartWith(
             "The limit on median finality latency is not confirmed at any level, for consensus nodes from 4 up to 7 "

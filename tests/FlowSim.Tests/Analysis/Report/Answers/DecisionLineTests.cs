@@ -60,7 +60,7 @@ public sealed class DecisionLineTests
             .. Runs("a", 10, seed => [(P50, 2), (Timeouts, seed % 2 == 0 ? 10 : 50)]),
         ];
         SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 30), null, []);
-        var shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)], Criteria.Usual.Deciding);
+        var shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)]);
 
         Assert.That(FirstLine(Judged([P50], runs) with { Shortlist = shortlist }), Does.StartWith(expected));
     }

@@ -139,7 +139,7 @@ public sealed class DecisionTests
         SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, most), null, []);
         Decision decision = Decision.Of(Judged([P50], runs) with
         {
-            Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)], Criteria.Usual.Deciding),
+            Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)]),
         });
         Assert.That((decision.Outcome, decision.Winners.SingleOrDefault()), Is.EqualTo((outcome, winner)));
     }

@@ -183,7 +183,7 @@ public sealed partial class EveryFindingTests
         {
             Shortlist = max is null ? null : Shortlist.Of(
                 [new SetLimit(new Limit(MetricCatalogue.Named(P50), null, max), null, [])],
-                [new RunsThere("calm", runs)], Criteria.Usual.Deciding),
+                [new RunsThere("calm", runs)]),
         });
     }
 
@@ -235,7 +235,7 @@ public sealed partial class EveryFindingTests
     }
 
     private static JsonElement Page(ScenarioResult result) => Reported.Unpacked(PageBlock.Of(
-        new PageScenario("s", "", [], null, [], new PageCommand("s.yaml", ""), [], null).With(result), "").Data);
+        new PageScenario("s", "", [], new PageCommand("s.yaml", ""), [], null).With(result), "").Data);
 
     private static string[] CodesIn(string text) => [.. Code().Matches(text).Select(match => match.Groups[1].Value)];
 

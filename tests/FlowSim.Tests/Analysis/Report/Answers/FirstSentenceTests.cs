@@ -45,7 +45,7 @@ public sealed class FirstSentenceTests
         SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 30), null, []);
         Statement said = Said(Judged([P50], runs) with
         {
-            Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)], Criteria.Usual.Deciding),
+            Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)]),
         });
         Assert.That(said.Parts.Answer.Take(2),
             Is.EqualTo(["No set is shown to beat today.", "10 seeds cannot separate a and noisy."]));
@@ -153,7 +153,7 @@ public sealed class FirstSentenceTests
         SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 30), null, []);
         Assert.That(Said(Judged([], runs) with
         {
-            Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)], Criteria.Usual.Deciding),
+            Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)]),
         }).Answer, Is.EqualTo("Only slow qualifies."));
     }
 

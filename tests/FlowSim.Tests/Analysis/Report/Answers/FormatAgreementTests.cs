@@ -55,11 +55,11 @@ public sealed class FormatAgreementTests
             Assert.That(texts.Append(Wording.Flat(answer)), Has.All.Contain(Wording.Flat(one.Text("sentence")!)));
         foreach (string label in result.All("problems").Select(problem => Labels[problem.Text("kind")!]))
         {
-            Assert.That(html.Texts("failures"), Has.Some.EndWith(label));
+            Assert.That(html.Findings(), Has.Some.EndWith(label));
             Assert.That(texts[..2], Has.All.Contain(label));
         }
 
-        if (code != 0) Assert.That(html.Texts("failures"), Is.Not.Empty);
+        if (code != 0) Assert.That(html.Findings(), Is.Not.Empty);
         string[] winners = result.Part("decision")?.Texts("winners") ?? [];
         if (result.Text("kind") is "comparison")
             Assert.That(winners.Where(set => !answer.Contains(set)), Is.Empty, answer);

@@ -132,7 +132,7 @@ public sealed class HaltedArmTests
         return JudgedStudy.Of(runs, criteria) with
         {
             Shortlist = limit is null ? null
-                : Shortlist.Of([new SetLimit(limit, null, [])], [new RunsThere("calm", runs)], criteria),
+                : Shortlist.Of([new SetLimit(limit, null, [])], [new RunsThere("calm", runs)]),
         };
     }
 

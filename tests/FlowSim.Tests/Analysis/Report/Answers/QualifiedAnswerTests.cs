@@ -67,7 +67,7 @@ public sealed partial class QualifiedAnswerTests
         using Tiny tiny = Case("sweep-with-halts");
         Assert.That(Flat(tiny.Run().Output),
             Does.Match(@"Diverged execution nodes rolling 0 \(0-[\d.]+\) ≥[\d.]+ \([\d.-]+\) "));
-        Assert.That((string?[])[tiny.Result().Text("answer"), string.Concat(tiny.Html().Texts("answer"))],
+        Assert.That((string?[])[tiny.Result().Text("answer"), string.Concat(tiny.Html().Sentences())],
             Has.All.Match(@"and at least [\d.]+ at"));
         Assert.That(Qualifiers(tiny.Result(), "diverged-execution-share"),
             Is.EqualTo((string[][])[[], ["lower-bound"]]));

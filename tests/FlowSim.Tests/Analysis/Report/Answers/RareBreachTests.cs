@@ -101,7 +101,7 @@ public sealed class RareBreachTests
         Judged(decides, runs) with
         {
             Shortlist = Shortlist.Of([new SetLimit(new Limit(MetricCatalogue.Named(metric), null, max), than, [])],
-                [new RunsThere("calm", runs)], Criteria.Usual.Deciding),
+                [new RunsThere("calm", runs)]),
         };
 
     private static string Short(JudgedStudy judged)

@@ -62,7 +62,7 @@ public sealed class ReadoutTests
         SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 30), null, []);
         AnswerParts parts = PartsOf(Judged([P50], runs) with
         {
-            Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)], Criteria.Usual.Deciding),
+            Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)]),
         });
 
         Assert.That(parts.Answer[0], Does.StartWith("a is best among the sets that qualify"));
@@ -79,7 +79,7 @@ public sealed class ReadoutTests
         SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, most), null, []);
         AnswerParts parts = PartsOf(Judged([P50], runs) with
         {
-            Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)], Criteria.Usual.Deciding),
+            Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)]),
         });
 
         Assert.That(parts.Answer[0], Is.EqualTo(expected));

@@ -100,7 +100,7 @@ public sealed class RepetitionTests
             Details = ["a was run twice."],
         };
 
-        Assert.That(Composer.PartsOf(new Statement("") { Claims = claims.All }).Decision,
+        Assert.That(Composer.PartsOf(new Statement { Claims = claims.All }).Decision,
             Is.EqualTo(["a is best.", "b is the next choice."]));
     }
 

@@ -37,6 +37,13 @@ internal static class Reported
     public static string[] Texts(this JsonElement json, string name) =>
         [.. json.All(name).Select(item => item.GetString()!)];
 
+    /// <summary>The lines of the findings in a scenario of the HTML report.</summary>
+    public static string[] Findings(this JsonElement page) => page.GetProperty("details").Texts("findings");
+
+    /// <summary>The Answer of such a scenario, and then its details.</summary>
+    public static string[] Sentences(this JsonElement page) =>
+        [.. page.GetProperty("parts").Texts("answer"), .. page.GetProperty("details").Texts("sentences")];
+
     /// <summary>All strings, at any depth.</summary>
     public static IEnumerable<string> StringsIn(JsonElement json) => json.ValueKind switch
     {

@@ -63,7 +63,8 @@ public sealed class StallCaseTests
         Func<RunSymptom, bool> isLoop = one => one.Kind is SymptomKind.CrashLoop;
         foreach (Measurement run in result.Samples[0].Runs)
         {
-            Measurement older = run with { Health = run.Health! with { Crashes = [] } };
+            Measurement older =
+                RecordMigration.Complete(run with { Health = run.Health! with { Crashes = [] } }, SimTime.Zero);
             Assert.That(Symptoms.Of(run).Single(isLoop).Size?.Value, Is.EqualTo(run["chunk-crashes"]));
             Assert.That(Symptoms.Of(older).Single(isLoop).Size?.Value, Is.EqualTo(run["chunk-crashes"]));
             Measurement inFallback = run with { Health = run.Health! with { Fallback = 60 } };

@@ -122,7 +122,7 @@ public sealed class SymptomPageTests
         Measurement[][] sets = [.. (((string Name, double Value)[])[("base", 2), ("best", 1), (Mine, latency)])
             .Select(set => Runs(set.Name, 40, seed => [(P50, set.Value + 0.002 * seed)]))];
         PageScenario page = About(Mine, sets);
-        Assert.That(page.Answer[0], Does.StartWith("best is best."));
+        Assert.That(page.Parts!.Answer[0], Does.StartWith("best is best."));
         Assert.That(page.Overview!.Numbers.Select(one => one.Set), Is.Not.Empty.And.All.EqualTo(Mine));
         Assert.That(page.OfSubject!.Headline, Does.Match(headline));
         Assert.That(page.OfSubject.Drawbacks, Is.EqualTo(drawbacks));
@@ -137,7 +137,7 @@ public sealed class SymptomPageTests
     private static PageScenario About(string? subject, params Measurement[][] sets)
     {
         JudgedStudy judged = Judged([P50], sets);
-        return new PageScenario("s", "?", [], null, judged.Study.Sets, new PageCommand("s.yaml", ""), [], null)
+        return new PageScenario("s", "?", judged.Study.Sets, new PageCommand("s.yaml", ""), [], null)
         { Subject = subject }.With(SetEvaluation.Of(judged), judged);
     }
 

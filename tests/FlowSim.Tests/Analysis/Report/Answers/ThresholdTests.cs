@@ -76,7 +76,7 @@ public sealed class ThresholdTests
         SetLimit limit = new(new Limit(MetricCatalogue.Named(Lost), null, 30), null, []);
         JudgedStudy judged = Judged([P50], runs) with
         {
-            Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)], Criteria.Usual.Deciding),
+            Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)]),
         };
         ScenarioResult result = SetEvaluation.Of(judged) with
         {

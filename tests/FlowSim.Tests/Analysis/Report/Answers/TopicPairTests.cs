@@ -216,7 +216,7 @@ public sealed class TopicPairTests
         new AnswerWriter(brief, null).Write(ResultText.Of(result).Parts);
         StatementWriter.WriteTerminal(details, ResultText.Of(result), null);
         JsonElement page = Reported.Unpacked(PageBlock.Of(
-            new PageScenario("s", "", [], null, [], new PageCommand("s.yaml", ""), [], null).With(result), "").Data);
+            new PageScenario("s", "", [], new PageCommand("s.yaml", ""), [], null).With(result), "").Data);
         JsonElement json = JsonDocument.Parse(ResultJson.Of(new FileResult("s.yaml", "", [result]))).RootElement;
         return new (string Name, string Text)[]
         {

@@ -39,22 +39,6 @@ public sealed class PictureInBrowserTests
         Assert.That(await LayoutTests.Faults(report), Is.Empty);
     }
 
-    /// <summary>A report keeps the scenarios that an earlier release wrote into it.</summary>
-    [TestCase("{ kind: 'overlay', conditions: [{ name: '', from: 0, until: 8, faults: [[1, 2]], "
-        + "sets: [{ set: 'a', errors: values, viewTimes: values }] }] }", 4)]
-    [TestCase("{ kind: 'lagchart', conditions: [{ name: '', steps: [[1, 2]], "
-        + "sets: [{ set: 'a', seconds: 2, lags: [1, 5, 2], losses: '' }] }] }", 1)]
-    [TestCase("{ kind: 'changechart', title: 't', axis: 'time', conditions: [{ name: '', steps: [[1, 1]], facets: "
-        + "[{ axis: 'wait (s)', curves: [{ set: 'a', series: { name: 'a', colour: 0 }, seconds: 2, values, "
-        + "unfinished: [0, 50], dropouts: [] }] }] }] }", 3)]
-    public async Task The_charts_over_time_of_earlier_releases_are_drawn(string panel, int lines)
-    {
-        await using OpenReport report = await Open(Gains);
-        await report.Page.EvaluateExpressionAsync(
-            $"const values = [1, 2, null, 4, 3]; showTabs(pagesOf([{panel}], page.scenarios[0]))");
-        Assert.That(await report.Texts("[data-line=a]"), Has.Length.EqualTo(lines));
-    }
-
     [Test]
     public async Task The_nodes_have_the_time_that_is_drawn()
     {

@@ -25,10 +25,11 @@ public sealed partial class LimitRangeTests
         (string[] keys, string factor, string[] levels) = Sweeps[kind];
         using Tiny tiny = new();
         ScenarioResult plain = Run(levels, $"{{ metric: {Metric}, max: 100s }}");
+        string[] sets = [.. plain.Levels.Select(level => level.Set).Distinct()];
         for (int seed = 0; seed < Sizes.Of(4, full: 40); seed++)
         {
             Random random = new(seed);
-            string limits = string.Join(", ", plain.Sets.Select(set => FormattableString.Invariant(
+            string limits = string.Join(", ", sets.Select(set => FormattableString.Invariant(
                 $"{{ metric: {Metric}, set: '{set}', max: {Cap(set, random.Next(5))} }}")));
             string[] shuffled = [.. levels.OrderBy(_ => random.Next())];
             ScenarioResult result = Run(shuffled, limits);
@@ -36,7 +37,7 @@ public sealed partial class LimitRangeTests
             string[] opening = Opening(result);
             string where = $"seed {seed}: {string.Join(' ', opening)}";
             BoundVerdict[] verdicts =
-                [.. plain.Sets.Select(set => result.Bounds.Single(one => one.Set == set).Verdict)];
+                [.. sets.Select(set => result.Bounds.Single(one => one.Set == set).Verdict)];
             Assert.That(Read(opening, levels), Is.EqualTo(Expected(verdicts)), where);
             Assert.That(Opening(Run(levels, limits)), Is.EqualTo(opening), where);
         }

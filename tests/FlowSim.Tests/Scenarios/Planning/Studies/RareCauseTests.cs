@@ -92,7 +92,7 @@ public sealed class RareCauseTests
         using Tiny tiny = new(study);
         string folder = Path.Combine(tiny.Results, "s", "study");
         Directory.CreateDirectory(folder);
-        File.WriteAllText(Path.Combine(folder, "divergence-rates.csv"), "of plain seeds");
+        File.WriteAllText(Path.Combine(folder, "divergence-rates.csv"), "scenario,set,file,program\n");
         (int code, string output, string error) = tiny.Run();
         Assert.That(code, Is.Zero, error);
         Assert.That(output, Does.Match(Anyway).And.Match(@"with\s+the\s+restore[^\[]*\[halt\]")

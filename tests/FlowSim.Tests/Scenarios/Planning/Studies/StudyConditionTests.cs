@@ -103,7 +103,7 @@ public sealed class StudyConditionTests
             csv.Single(row => row[6] is "expected-downtime" && row[5] == condition)
                 [Array.IndexOf(csv[0], column)], CultureInfo.InvariantCulture);
         const string Own = "condition-downtime [s]";
-        Assert.That(csv[0][^4..], Is.EqualTo(["difference-qualifiers", "chance", Own, "never-share"]));
+        Assert.That(csv[0], Is.SupersetOf((string[])["difference-qualifiers", "chance", Own, "never-share"]));
         Assert.That(Cell("early", "chance"), Is.EqualTo(0.05));
         Assert.That(Cell("early", Own), Is.GreaterThan(Cell("calm", Own)));
         Assert.That(0.95 * Cell("calm", Own) + 0.05 * Cell("early", Own),

@@ -88,13 +88,14 @@ public sealed class CheckByTagTests
 
     [TestCase(true, ExitCode.Ok)]
     [TestCase(false, ExitCode.ExpectationMissed)]
-    public void A_corrected_metric_is_no_change_from_a_baseline_without_tags(bool isOlder, int code)
+    public void A_corrected_metric_is_no_change_from_a_baseline_of_an_earlier_release(bool isOlder, int code)
     {
         using Tiny tiny = new(Text.Replace("1%, during: 0s..", "1%, during: 2s..4s"));
         Check(tiny, "--accept", "first");
         string path = Baseline.PathOf(tiny.Scenario);
         File.WriteAllLines(path, File.ReadAllLines(path)
-            .Where(line => !isOlder || !line.Contains(CheckScope.Mark))
+            .Select(line => isOlder && line.StartsWith("release: ", StringComparison.Ordinal)
+                ? "release: 0.5.0" : line)
             .Select(line => line.StartsWith("overshoot ", StringComparison.Ordinal) ? "overshoot 77 77" : line));
         Assert.That(Check(tiny).Code, Is.EqualTo(code));
     }

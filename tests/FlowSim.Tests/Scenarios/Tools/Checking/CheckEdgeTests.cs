@@ -8,7 +8,7 @@ internal sealed class CheckEdgeTests : AcceptedNight
     {
         Edit(Baseline, "seed ", "sed ");
         (int code, _, string error) = Check();
-        Assert.That((code, error), Is.EqualTo((ExitCode.BadInput, $"{Baseline}:15:1: invalid line in the "
+        Assert.That((code, error), Is.EqualTo((ExitCode.BadInput, $"{Baseline}:16:1: invalid line in the "
             + "baseline file; restore the file from version control, or delete it and create a new one with "
             + "--accept\n")));
     }

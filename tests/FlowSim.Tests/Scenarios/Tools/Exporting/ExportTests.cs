@@ -140,8 +140,8 @@ public sealed class ExportTests
     [TestCase("parquet", "out",
         "RESULTS has no runs of FILE by this build. Simulate them first: flowsim run FILE --out RESULTS")]
     [TestCase("openmetrics", ".", "--to: 'TO' is a directory; name a file")]
-    [TestCase("openmetrics", "s.yaml", "--to: 'TO' does not end in .openmetrics; write 'TO.openmetrics'")]
-    [TestCase("perfetto", "s.yaml", "--to: 'TO' does not end in .pftrace; write 'TO.pftrace'")]
+    [TestCase("openmetrics", "s.txt", "--to: 'TO' does not end in .openmetrics; write 'TO.openmetrics'")]
+    [TestCase("perfetto", "s.txt", "--to: 'TO' does not end in .pftrace; write 'TO.pftrace'")]
     [TestCase("perfetto", "out.pftrace", "4 runs match; "
         + "select one with --set (base, slow) and --seed (1, 2)")]
     public void What_cannot_be_exported_costs_a_line(string format, string to, string problem)
