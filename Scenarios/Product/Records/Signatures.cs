@@ -23,12 +23,20 @@ internal static class Signatures
     private const string Evidence =
         @"\A(# FlowSim \S+ .* published and closed-form |\{\s*""machine"": \{[^}]*""flowsim \d)";
 
+    /// <summary>The last line of a Markdown report.</summary>
+    private const string Footer = @"\nScenario \S+ of .*, by flowsim .*\n";
+
     /// <summary>By extension, the patterns of which a file's bytes, read as Latin-1, must match one.</summary>
     private static readonly Dictionary<string, string[]> Patterns = new(StringComparer.OrdinalIgnoreCase)
     {
         [".csv"] =
         [
-            @"\A(scenario|set),.*,file,program[,\n]", @"\Ascenario,.*\z", @"\Atable,column,unit,meaning\nruns,",
+            // A column that a user has added follows ours. Up to 0.12.0, newer columns of our own did too.
+            @"\A(scenario|set),.*,file,program(,time-compression)?(,not-stored)?\n((?s:.*),flowsim |.*\z)",
+            @"\A(scenario|set),.*,file,program,.*\n((?s:.*),flowsim (build |0\.([1-9]|1[0-2])\.)|\z)",
+            // A copy that was cut off within its header.
+            @"\Ascenario,(set,seed,digest|condition,set,seed,state),[^\r\n]*\z",
+            @"\Atable,column,unit,meaning\nruns,",
             @"\Aheight,timestamp,view,proposer\n(1,(2026-01-01T00|2025-12-31T23):|\z)",
             // The first release's tables do not name their program.
             @"\Ascenario,(set,seed,(digest,mean-view-time|stride,view|class,node)|x,y,outcome,met"
@@ -42,7 +50,7 @@ internal static class Signatures
         ],
         [".md"] =
         [
-            @"\nScenario \S+ of .*, by flowsim .*\n\z", @"\A\S+: .*\n\n((.+\n\n)*## Answer\n|Error: |[\d,]+ nodes\b)",
+            Footer + @"\z", @"\A\S+: .*\n\n((.+\n\n)*## Answer\n|Error: |[\d,]+ nodes, \d)",
             @"\A.* \(\d+ seeds?\b.*\)\n\n\| (set|metric) ", @"\A### .+(\.ya?ml: |: .*\.baseline\b)",
             @"\n- ((Written by|Simulated with) flowsim \d|If the simulation was interrupted, repeat the command)",
             @"\A# .*\n\n\*\*This runbook is a draft: .* FlowSim's runbooks ", @"\A<!-- Written by `flowsim docs`",
@@ -91,6 +99,8 @@ internal static class Signatures
         if (file.LinkTarget is not null) return false;
         if (!file.Exists || file.Length == 0 || IsStored(file.FullName)) return true;
         string ends = ReadEnds(file);
+        // Text below a report's footer is the user's.
+        if (file.Extension is ".md" && Regex.IsMatch(ends, Footer + @"\s*\S")) return false;
         return Patterns.GetValueOrDefault(file.Extension, []).Append(Evidence)
             .Any(pattern => Regex.IsMatch(ends, pattern)) || IsVouchedFor(file, ends);
     }
@@ -104,6 +114,9 @@ internal static class Signatures
         // An early release's runbook names neither FlowSim nor its build, unless it was simulated.
         "brief.md" or "brief-draft.md" => Regex.IsMatch(ends, @"\A# (Up|Down)grade to \S+( on .* UTC)?\n\n")
             && HasOwn(Path.ChangeExtension(file.FullName, ".html")),
+        // A bundle has a search's proposals without their heading.
+        var name when name.EndsWith("-proposals.yaml", StringComparison.Ordinal) =>
+            ends.Contains("scenarios") && HasOwn($"{file.FullName[..^"proposals.yaml".Length]}search.txt"),
         // Up to 0.12.0, 'fit' wrote the profiles of its scenario files without a heading.
         var name when Regex.IsMatch(name, @"-fit(-check)?-profile\.yaml\z") =>
             Regex.IsMatch(ends, "(?m)^profile: ") && HasOwn($"{file.FullName[..^"-profile.yaml".Length]}.yaml"),

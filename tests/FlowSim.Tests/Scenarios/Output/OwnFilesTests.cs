@@ -26,6 +26,43 @@ public sealed class OwnFilesTests
         Assert.That(tiny.Records(), Is.Empty);
     }
 
+    [TestCase("s.csv", "scenario,owner,file,program,notes\ntiny,me,a.yaml,flowsim,check\n")]
+    [TestCase("s.csv", "scenario,owner,result\rtiny,me,fine\r")]
+    [TestCase("s/tiny/grid.csv", "scenario,verdict,comment")]
+    [TestCase("s/tiny/conditions.md", "halt: my notes\n\n3 nodes were down.\n")]
+    public void A_users_file_that_resembles_a_report_is_kept(string name, string text)
+    {
+        using Tiny tiny = new();
+        string path = Put(tiny.Results, name);
+        File.WriteAllText(path, text);
+        Assert.That((tiny.Run().Code, File.ReadAllText(path)), Is.EqualTo((ExitCode.BadInput, text)));
+    }
+
+    [TestCase("all-runs.csv", "\n", ",my-notes\n")]
+    [TestCase("summary.md", @"\z", "\nKeep this set.\n")]
+    public void A_report_that_a_user_has_extended_is_kept(string name, string end, string addition)
+    {
+        using Tiny tiny = new();
+        tiny.Run();
+        string path = Path.Combine(tiny.Derived, name);
+        string text = System.Text.RegularExpressions.Regex.Replace(File.ReadAllText(path), end, addition);
+        File.WriteAllText(path, text);
+        Assert.That((tiny.Run().Code, File.ReadAllText(path)), Is.EqualTo((ExitCode.BadInput, text)));
+    }
+
+    [Test]
+    public void A_numbered_copy_of_the_reports_is_left_alone()
+    {
+        using Tiny tiny = new();
+        tiny.Run();
+        string copy = Path.Combine(tiny.Results, "s-1");
+        Directory.Move(Path.Combine(tiny.Results, "s"), copy);
+        string kept = File.ReadAllText(Path.Combine(copy, "tiny", "all-runs.csv"));
+        Assert.That(tiny.Run("--seeds", "1").Code, Is.Zero);
+        Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "all-runs.csv")), Is.Not.EqualTo(kept));
+        Assert.That(File.ReadAllText(Path.Combine(copy, "tiny", "all-runs.csv")), Is.EqualTo(kept));
+    }
+
     [Test]
     public void A_users_other_files_stay_in_place_also_when_a_namesake_takes_the_folder()
     {
@@ -82,7 +119,7 @@ public sealed class OwnFilesTests
         using StringWriter output = new();
         CommandLine.Run(["pack", files.PathOf("s.yaml"), "--out", files.PathOf("results"), "--to", zip],
             output, output);
-        Assert.That(output.ToString(), Does.Contain("\nInputs: s.yaml, n.csv\n"));
+        Assert.That(output.ToString(), Does.Contain("\nInputs, as whole files: s.yaml, n.csv\n"));
         Assert.That(NewFile.ReserveDefault(zip), Is.EqualTo(zip));
         using (ZipArchive archive = ZipFile.Open(zip, ZipArchiveMode.Update)) archive.GetEntry(Bundle.Name)!.Delete();
         Assert.That(Signatures.IsOwn(zip), Is.False);
