@@ -75,7 +75,7 @@ internal static class FilesPage
         [
             ["`METRIC:absolute`", "The median absolute value, by which sets are compared if the ideal is 0, as in "
                 + "`epoch-end-error:absolute`."],
-            ["`METRIC:vs-baseline`", "The paired difference from the first set, of absolute values if the ideal is 0."],
+            ["`METRIC:vs-baseline`", "The paired difference from the baseline, of absolute values if the ideal is 0."],
             ["`METRIC:mean`", "The mean, where outliers move it away from the median."],
             ["`METRIC:runs-with-any`", "The share of runs with a value above 0."],
             ["`METRIC:min`, `METRIC:max`", "With late operators or a phase, the smallest and largest value of a run."],

@@ -42,7 +42,10 @@ internal sealed class OutcomeTable(Outcomes outcomes, bool hasWaits)
     private FindingScope[] ShownScopes()
     {
         FindingScope[] affected = [.. rows.SelectMany(row => row.Cells.Keys).Distinct()];
-        FindingScope[] all = [.. result.Sets.SelectMany(result.SamplesOf).Select(one => one.Scope).Union(affected)];
+        // A sweep's levels keep their order, whichever is the baseline.
+        string[] swept = [.. result.Levels.Select(level => level.Set).Intersect(result.Sets)];
+        IEnumerable<string> sets = result.Sets.Except(swept).Concat(swept);
+        FindingScope[] all = [.. sets.SelectMany(result.SamplesOf).Select(one => one.Scope).Union(affected)];
         return all.Length <= MostColumns ? all : [.. all.Intersect(affected)];
     }
 

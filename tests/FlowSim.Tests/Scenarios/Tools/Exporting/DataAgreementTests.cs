@@ -53,6 +53,19 @@ public sealed class DataAgreementTests
         Assert.That(tiny.Call("robustness").Error, Does.Contain("needs one verdict"));
     }
 
+    [Test]
+    public void The_values_of_a_sweep_of_the_environment_have_verdicts_only_within_a_level()
+    {
+        using Tiny tiny = new(
+            Ranked + "    sweep: { processing.validate: [600ms, 10ms], hotstuff-min-timeout: [3s, 4s] }\n");
+        tiny.Run();
+        Assert.That(CsvRow.Read(tiny.Results, "s.csv").Where(row => row.Has("metric", "finality-p50"))
+            .Select(row => (row["set"], row["verdict"])).Distinct(), Is.EquivalentTo(
+            [
+                ("600ms+3s", "baseline"), ("600ms+4s", "identical"), ("10ms+3s", "baseline"), ("10ms+4s", "identical"),
+            ]));
+    }
+
     [TestCase("run"), TestCase("compare")]
     public void A_sweep_is_compared_with_the_own_values_in_every_file(string verb)
     {
