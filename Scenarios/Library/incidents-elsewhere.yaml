@@ -58,6 +58,7 @@ scenarios:
         - { name: new, version: 0.42.0 }
         - { name: old, version: 0.41.0, behaviours: [ { name: old-rules, sensitivity: 1 } ] }
       initial: [ { image: old, of: { nodes: [verification-003] } } ]
+      reference: specified
       operators: { downtime: 10s }
     seeds: 1..3
     duration: { time: 240s }

@@ -17,6 +17,8 @@ nodes:                  # [assumption] round numbers
   weight: 100           # [code] model/flow/identity.go
 
 network:
+  # [assumption] A hop takes the default 'gossip-hop' of 1 ms; no measurement on Flow was found.
+  broadcast: gossip     # [code] GossipSub with the defaults of go-libp2p-pubsub v0.13.0
   rtt: aws              # [source] see Data/README.md; [assumption] that Flow's nodes see AWS's medians
   # [assumption] Most operators rent cloud machines in the US and in Europe. Node addresses are public, and can be
   # located, but these shares are not derived from them.

@@ -15,6 +15,7 @@ nodes:
   weight: 1             # [testbed] all equal
 
 network:
+  broadcast: direct     # [testbed] a sender sends every copy itself
   rtt: aws              # see Data/README.md; medians of 2025, the testbed ran in 2021
   placement:            # [testbed] five regions; [assumption] spread evenly
     us-east-1: 1

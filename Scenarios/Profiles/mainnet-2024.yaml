@@ -29,6 +29,8 @@ nodes:
 outages: { of: { role: consensus }, every: 20h, for: 1m }
 
 network:
+  # [assumption] A hop takes the default 'gossip-hop' of 1 ms; no measurement on Flow was found.
+  broadcast: gossip     # [code] GossipSub with the defaults of go-libp2p-pubsub v0.13.0
   rtt: aws              # [source] see Data/README.md; [assumption] that Flow's nodes see AWS's medians
   # [assumption] Most operators rent cloud machines in the US and in Europe. Node addresses are public, and can be
   # located, but these shares are not derived from them.
@@ -72,9 +74,9 @@ calibration:
   constant: check-signature
   cost: 1.5ms
   fitted-on: protocol runtime at 94 nodes, measured 218 ms since February 2024 (working group, 2024-03-28) and a derived
-    530 ms before. The model gives 207 ms (-5 %) and 541 ms (+2 %; n=10)
+    530 ms before. The model gives 217 ms (-0.3 %) and 548 ms (+3 %; n=10)
   # Repeat the fit with Scenarios/Evidence/Validation/fit-mainnet-2024.yaml in FlowSim's source code.
-  predicts: protocol runtime 104 ms at 7 nodes and 347 ms at 202, with no published value to compare (n=10); see
+  predicts: protocol runtime 105 ms at 7 nodes and 356 ms at 202, with no published value to compare (n=10); see
     mainnet-2023-april for one   # Scenarios/Evidence/Validation/protocol-runtime.yaml
 
 epoch:
@@ -159,7 +161,7 @@ assumed:
       - { name: 3ms, processing: { validate: { lognormal: { median: 3ms, sigma: 0.3 } } } }
       - { name: 30ms, processing: { validate: { lognormal: { median: 30ms, sigma: 0.3 } } } }
   - name: check-signature
-    because: at 20 % more or less, the model misses one of the two fitted protocol runtimes by about 17 %
+    because: at 20 % more or less, the model misses one of the two fitted protocol runtimes by 13 to 20 %
     instead:
       - { name: 1.2ms, processing: { check-signature: 1.2ms } }
       - { name: 1.8ms, processing: { check-signature: 1.8ms } }
@@ -176,10 +178,10 @@ assumed:
       - { name: 0.5ms, processing: { persist: 0.5ms } }
       - { name: 10ms, processing: { persist: 10ms } }
   - name: broadcast
-    because: this profile delivers directly, and flow-go relays through GossipSub
+    because: flow-go relays through GossipSub; direct delivery shows how much the mesh matters
     instead:
-      - { name: gossip, network: { broadcast: gossip } }
+      - { name: direct, network: { broadcast: direct } }
   - name: gossip-hop
     because: the cost per hop is not measured on Flow's network
     instead:
-      - { name: 10ms, network: { broadcast: gossip, gossip-hop: 10ms } }
+      - { name: 10ms, network: { gossip-hop: 10ms } }

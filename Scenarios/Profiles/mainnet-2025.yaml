@@ -19,6 +19,8 @@ nodes:
 outages: { of: { role: consensus }, every: 20h, for: 1m }
 
 network:
+  # [assumption] A hop takes the default 'gossip-hop' of 1 ms; no measurement on Flow was found.
+  broadcast: gossip     # [code] GossipSub with the defaults of go-libp2p-pubsub v0.13.0
   rtt: aws              # [source] see Data/README.md; [assumption] that Flow's nodes see AWS's medians
   # [assumption] Most operators rent cloud machines in the US and in Europe. Node addresses are public, and can be
   # located, but these shares are not derived from them.
@@ -69,7 +71,7 @@ calibration:
   - constant: serve-call
     cost: { lognormal: { median: 497ms, sigma: 0.3 } }
     fitted-on: submission p50 0.586 s (p10 0.369, p90 0.810), default provider's hourly probe, Apr-Aug 2025, n=3051.
-      The model gives 0.586 ± 0.005 s (p10 0.407, p90 0.828; n=6)
+      The model gives 0.582 ± 0.007 s (p10 0.404, p90 0.834; n=6)
     # Repeat the fit with Scenarios/Evidence/Validation/fit-mainnet-2025.yaml in FlowSim's source code.
     predicts: the probe's times to execution and to seal; see 'transactions' in 'flowsim validate'
 
@@ -165,7 +167,7 @@ assumed:
       - { name: 3ms, processing: { validate: { lognormal: { median: 3ms, sigma: 0.3 } } } }
       - { name: 30ms, processing: { validate: { lognormal: { median: 30ms, sigma: 0.3 } } } }
   - name: check-signature
-    because: at 20 % more or less, the model misses one of the two fitted protocol runtimes by about 17 %
+    because: at 20 % more or less, the model misses one of the two fitted protocol runtimes by 13 to 20 %
     instead:
       - { name: 1.2ms, processing: { check-signature: 1.2ms } }
       - { name: 1.8ms, processing: { check-signature: 1.8ms } }
@@ -204,13 +206,13 @@ assumed:
       - { name: "on", pipeline: { switches: { emergency-sealing: true } } }
       - { name: fifth, pipeline: { switches: { emergency-sealing: { role: consensus, share: 20% } } } }
   - name: broadcast
-    because: this profile delivers directly, and flow-go relays through GossipSub
+    because: flow-go relays through GossipSub; direct delivery shows how much the mesh matters
     instead:
-      - { name: gossip, network: { broadcast: gossip } }
+      - { name: direct, network: { broadcast: direct } }
   - name: gossip-hop
     because: the cost per hop is not measured on Flow's network
     instead:
-      - { name: 10ms, network: { broadcast: gossip, gossip-hop: 10ms } }
+      - { name: 10ms, network: { gossip-hop: 10ms } }
   - name: role-placement
     because: in 2022 one operator ran 96 of 108 collection, 50 of 84 verification and 4 of 7 execution nodes, which
       may share a region

@@ -67,12 +67,12 @@ processing:
   verify-chunk: 100ms
   load-state: 10m       # [source] flow-go issue 8308; with a ledger service, applies only after a rollback
 
-# [carried] Both constants were fitted on earlier years with direct delivery, and not refitted.
+# [carried] Both constants were fitted on earlier years.
 calibration:
   - constant: check-signature
     cost: 1.5ms
     fitted-on: protocol runtime before and after February 2024; see profile mainnet-2024
-    predicts: see 'mainnet' and 'intervals' in 'flowsim validate', which use gossip
+    predicts: see 'mainnet' and 'intervals' in 'flowsim validate'
   # From the client's request until the transaction is sent to a collection node, including the client's network
   # latency. It shifts all transaction latencies equally.
   - constant: serve-call
@@ -183,7 +183,7 @@ assumed:
       - { name: 3ms, processing: { validate: { lognormal: { median: 3ms, sigma: 0.3 } } } }
       - { name: 30ms, processing: { validate: { lognormal: { median: 30ms, sigma: 0.3 } } } }
   - name: check-signature
-    because: at 20 % more or less, the model misses one of the two fitted protocol runtimes by about 17 %
+    because: at 20 % more or less, the model misses one of the two fitted protocol runtimes by 13 to 20 %
     instead:
       - { name: 1.2ms, processing: { check-signature: 1.2ms } }
       - { name: 1.8ms, processing: { check-signature: 1.8ms } }

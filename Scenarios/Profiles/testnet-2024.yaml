@@ -16,6 +16,8 @@ nodes:
   weight: 100           # [code] model/flow/identity.go; all consensus nodes have the same weight
 
 network:
+  # [assumption] A hop takes the default 'gossip-hop' of 1 ms; no measurement on Flow was found.
+  broadcast: gossip     # [code] GossipSub with the defaults of go-libp2p-pubsub v0.13.0
   rtt: aws              # [source] see Data/README.md; [assumption] that Flow's nodes see AWS's medians
   placement:            # [assumption] one operator, one region
     us-east-2: 1
@@ -42,7 +44,7 @@ calibration:
   constant: check-signature
   cost: 1.5ms
   fitted-on: mainnet-2024; no data of this network
-  predicts: protocol runtime 46 ms (n=10); none is published   # Scenarios/Evidence/Validation/protocol-runtime.yaml
+  predicts: protocol runtime 47 ms (n=10); none is published   # Scenarios/Evidence/Validation/protocol-runtime.yaml
 
 epoch:
   # [source] The heights at which testnet's sporks of August 2024 to February 2026 began (onflow/flow sporks.json) give

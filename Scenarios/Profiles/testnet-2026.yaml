@@ -16,6 +16,8 @@ nodes:                  # [source] published data of an epoch recovery, November
   weight: 100           # [code] model/flow/identity.go; all nodes of a role have the same weight
 
 network:
+  # [assumption] A hop takes the default 'gossip-hop' of 1 ms; no measurement on Flow was found.
+  broadcast: gossip     # [code] GossipSub with the defaults of go-libp2p-pubsub v0.13.0
   rtt: aws              # [source] see Data/README.md; [assumption] that Flow's nodes see AWS's medians
   placement:            # [assumption] one operator, one region
     us-east-2: 1

@@ -6,6 +6,7 @@ scenarios:
   - name: staged
     question: Which nodes diverge in a height-coordinated upgrade?
     profile: mainnet-2025
+    network: { broadcast: direct }
     pipeline: { workload: { rate: 0.5 }, switches: { ledger: service } }
     epoch: { views: 400, target-view-time: 800ms }
     protocol:

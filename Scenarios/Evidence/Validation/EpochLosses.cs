@@ -95,7 +95,6 @@ internal sealed class EpochLosses : IPublishedFigures
         bench.Each(WrittenRuns.Of(string.Create(CultureInfo.InvariantCulture, $$"""
             profile: mainnet-2024
             nodes: { consensus: 94, collection: 0, execution: 0, verification: 0, access: 0 }
-            {{WrittenRuns.Gossip}}
             {{trouble}}
             epoch: { views: {{views}}, target-view-time: 800ms }
             seeds: 1..{{seeds}}

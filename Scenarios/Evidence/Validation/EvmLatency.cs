@@ -36,7 +36,6 @@ internal sealed class EvmLatency : IPublishedFigures
     {
         Func<double[][]> runs = bench.Each(WrittenRuns.Of($$"""
             profile: mainnet-2025
-            {{WrittenRuns.Gossip}}
             pipeline: { workload: { rate: {{TransactionLatency.FittedLoad}} }, switches: { access-fetch-interval: 0s } }
             epoch: { views: 1000, target-view-time: 800ms }
             seeds: 1..6

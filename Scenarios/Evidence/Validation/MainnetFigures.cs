@@ -79,7 +79,7 @@ internal sealed class MainnetFigures : IPublishedFigures
     }
 
     private const string Fitted =
-        "`check-signature` (1.5 ms) was fitted on these two values with direct delivery, and not refitted for gossip";
+        "`check-signature` (1.5 ms) was fitted on these two values";
 
     private const string Why2023 =
         "the committee is the 117 staking slots of February 2023 and five nodes approved by 12 April "
@@ -114,7 +114,6 @@ internal sealed class MainnetFigures : IPublishedFigures
         return bench.Each(WrittenRuns.Of($$"""
             profile: {{profile}}
             nodes: { consensus: {{Text(nodes)}}, collection: 0, execution: 0, verification: 0, access: 0 }
-            {{WrittenRuns.Gossip}}
             {{processing}}
             parameters: { {{parameters}} }
             epoch: { views: {{(isLarge ? "300" : "1000")}}, target-view-time: {{Text(tau)}}ms }
@@ -168,7 +167,6 @@ internal sealed class SevenNodes : IPublishedFigures
     private static Func<double[]> Runs(Workbench bench, string observed) => bench.Each(
         WrittenRuns.Of($$"""
             profile: testnet-2024
-            {{WrittenRuns.Gossip}}
             parameters: { constants: { observe-own-block: {{observed}} } }
             epoch: { views: 1000, target-view-time: 800ms }
             seeds: 1..20

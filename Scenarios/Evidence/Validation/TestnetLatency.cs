@@ -42,7 +42,6 @@ internal sealed class TestnetLatency : IPublishedFigures
     {
         Func<RunFigures[]> runs = bench.Each(WrittenRuns.Of($$"""
             profile: testnet-2026
-            {{WrittenRuns.Gossip}}
             pipeline: { switches: { access-fetch-interval: 1s } }
             epoch: { views: 2000, target-view-time: 500ms }
             seeds: 1..8

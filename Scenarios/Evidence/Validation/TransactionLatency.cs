@@ -182,7 +182,6 @@ internal sealed class TransactionLatency : IPublishedFigures
         Workbench bench, int tau, string parameters, string load, string? variant = null) =>
         bench.Each(WrittenRuns.Of($$"""
             profile: mainnet-2025
-            {{WrittenRuns.Gossip}}
             pipeline: { workload: { rate: {{load}} } }
             parameters: { {{parameters}} }
             epoch: { views: 1000, target-view-time: {{tau.ToString(CultureInfo.InvariantCulture)}}ms }

@@ -1,12 +1,13 @@
 # Predicted timeouts depend on where the measured protocol runtime of 218 ms is spent. In the profile the next leader
 # checks votes (1.5 ms a signature), which adds about 30 % of the runtime; network latency is more than half. In the
-# variant each receiver takes 81 ms to validate a proposal instead. Both use direct delivery.
+# variant each receiver takes 81 ms to validate a proposal instead.
 # Medians of 10 runs with KI 0.6 and with KI 0.06:
-#                              votes          validate
-#   views-left-by-tc per 1000  0.0 and 0      23.4 and 0
-#   local-timeouts per 1000    48.3 and 14.2  199.7 and 18.2
-#   finality-p50 s             1.758 and 1.661 1.712 and 1.729
-#   wait-to-finality-p50 s     2.652 and 2.609 2.592 and 2.596
+#                              votes           validate
+#   protocol-runtime s         0.217           0.235
+#   views-left-by-tc per 1000  0.0 and 0       20.7 and 0
+#   local-timeouts per 1000    49.8 and 12.2   250.7 and 22.5
+#   finality-p50 s             1.795 and 1.674 1.712 and 1.743
+#   wait-to-finality-p50 s     2.660 and 2.597 2.587 and 2.579
 # Evidence that vote checks matter: the runtime fell by 60 % with the faster cryptography of February 2024.
 format: 2
 scenarios:

@@ -1,6 +1,6 @@
 # The Crescendo upgrade cut the target view time from 1,250 to 800 ms. The working group published a 36 % lower finality
 # latency (2024-04-25), which is (1250 - 800) / 1250. Each set has the flags of its period. Metric: finality-p50. The
-# model gives 29.8 ± 0.6 % with flow-go's default KI, which differs from the published value, and 35.23 ± 0.01 % with KI
+# model gives 29.4 ± 0.4 % with flow-go's default KI, which differs from the published value, and 34.95 ± 0.03 % with KI
 # 0.06 (n=10).
 format: 2
 scenarios:

@@ -7,7 +7,6 @@ scenarios:
   - name: load-2
     question: When do clients learn of execution at 2 transactions per second?
     profile: mainnet-2025
-    network: { broadcast: gossip }
     pipeline: { workload: { rate: 2 } }
     epoch: { views: 1000, target-view-time: 800ms }
     seeds: 101..103
@@ -17,7 +16,6 @@ scenarios:
   - name: load-3
     question: When do clients learn of execution at 3 transactions per second?
     profile: mainnet-2025
-    network: { broadcast: gossip }
     pipeline: { workload: { rate: 3 } }
     epoch: { views: 1000, target-view-time: 800ms }
     seeds: 101..103
@@ -27,7 +25,6 @@ scenarios:
   - name: load-4
     question: When do clients learn of execution at 4 transactions per second?
     profile: mainnet-2025
-    network: { broadcast: gossip }
     pipeline: { workload: { rate: 4 } }
     epoch: { views: 1000, target-view-time: 800ms }
     seeds: 101..103

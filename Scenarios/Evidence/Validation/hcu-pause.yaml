@@ -13,7 +13,6 @@ scenarios:
   - name: in-process-by-hand
     question: How long is the pause if operators swap and each node loads its state?
     profile: mainnet-2025
-    network: &gossip { broadcast: gossip }
     nodes: &nodes { consensus: 7, collection: 4, execution: 7, verification: 6, access: 3 }
     pipeline: &in-process { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: in-process } }
     epoch: &epoch { views: 4000, target-view-time: 800ms }
@@ -35,7 +34,6 @@ scenarios:
   - name: in-process-at-once
     question: How long if something swaps the moment that a node ends?
     profile: mainnet-2025
-    network: *gossip
     nodes: *nodes
     pipeline: *in-process
     epoch: *epoch
@@ -51,7 +49,6 @@ scenarios:
   - name: service-by-hand
     question: How long if operators swap and a ledger service holds the state?
     profile: mainnet-2025
-    network: *gossip
     nodes: *nodes
     pipeline: &service { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
     epoch: *epoch
@@ -63,7 +60,6 @@ scenarios:
   - name: service-at-once
     question: How long if something swaps the moment that a node ends, and a ledger service holds the state?
     profile: mainnet-2025
-    network: *gossip
     nodes: *nodes
     pipeline: *service
     epoch: *epoch

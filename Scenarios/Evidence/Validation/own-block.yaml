@@ -1,7 +1,7 @@
 # On a devnet with seven nodes in August 2024, views were notably shorter than the controllers' target, because a leader
 # of consecutive views observed its own block at construction (cruisectl/README.md; flow-go pull requests 6379 and
 # 6392). The size of that effect is not published. Compare mean-view-time with target-view-duration within each set. In
-# the model, views are 9.8 ± 0.2 % shorter than the target with observation at construction, and 1.5 % longer with
+# the model, views are 9.9 ± 0.3 % shorter than the target with observation at construction, and 2.3 % longer with
 # observation at publication, as in current flow-go (n=20).
 format: 2
 scenarios:

@@ -26,4 +26,13 @@ internal static class OldPlanning
 
     /// <summary>A script's default length left no time to judge the schedule.</summary>
     public static bool EndsScriptsEarly => Release == new Version(0, 10, 0);
+
+    /// <summary><c>access-failover</c> was <c>in-order</c>, and a written value entered every run's ID.</summary>
+    public static bool FailsOverInOrder => Release < new Version(0, 13, 0);
+
+    /// <summary>The <c>reference</c> of a scripted rolling upgrade was <c>specified</c>.</summary>
+    public static bool SpecifiesRollingRules => Release < new Version(0, 13, 0);
+
+    /// <summary><c>broadcast</c> was <c>direct</c>, except in upgrade studies and in <c>mainnet-2026</c>.</summary>
+    public static bool BroadcastsDirectly => Release < new Version(0, 13, 0);
 }

@@ -187,7 +187,7 @@ public static class Plan
         unseeded.IsDrawn ? ResolvedScenario.Under(unseeded.Scenario, seed) : unseeded;
 
     internal static RunSpec CreateSpec(Scenario scenario, ParameterSet set, ulong seed, ResolvedScenario resolved) =>
-        new()
+        WithoutUnusedFailover(scenario, new RunSpec
         {
             Seed = seed,
             Nodes = resolved.Nodes,
@@ -213,7 +213,17 @@ public static class Plan
             Outages = resolved.Outages,
             Liars = resolved.Liars,
             LiveChanges = resolved.LiveChanges,
-        };
+        });
+
+    /// <summary>Leaves <c>access-failover</c> out of the ID of a run in which no call can change its access node.
+    /// </summary>
+    private static RunSpec WithoutUnusedFailover(Scenario scenario, RunSpec spec)
+    {
+        if (spec.Protocol is not { } protocol || OldPlanning.FailsOverInOrder) return spec;
+        bool mayFailOver = spec.Nodes.Count(node => node.Role is Role.Access) > 1
+            && new PlannedFacts(scenario, spec, study: null).MayHaveDkg;
+        return mayFailOver ? spec : spec with { Protocol = ProtocolFormat.WithFailover(protocol, alternates: false) };
+    }
 }
 
 /// <summary>Filters the runs of a plan; a null member matches all.</summary>

@@ -13,12 +13,16 @@ internal sealed class ScenarioResolver(Closure files, int format)
         written = ScriptLength.Applied(written, variantName, Resolve);
         if (written.ProfileWithFlags is { } profile) return Merge(written, profile, variantName);
         // Pasted flags change the profile, so apply them first, and then resolve again.
-        return new PastedFlags(written, ReadProfile(written.Profile), next => Resolve(next, variantName)).Resolved();
+        return new PastedFlags(written, ReadProfile(written), next => Resolve(next, variantName)).Resolved();
     }
 
-    private Profile ReadProfile(YamlScalar name) => ProfileName.IsPath(name.Text) || files.IsPacked(name.Text)
-        ? Profile.Read(files.Include(name))
-        : Profile.Named(name.Text);
+    private Profile ReadProfile(WrittenScenario written)
+    {
+        YamlScalar name = written.Profile;
+        bool isOwn = ProfileName.IsPath(name.Text) || files.IsPacked(name.Text);
+        Profile profile = isOwn ? Profile.Read(files.Include(name)) : Profile.Named(name.Text);
+        return ProfileMigration.Migrate(profile, isOwn, isForStudy: written.Study is not null);
+    }
 
     private Scenario Merge(WrittenScenario written, Profile profile, string? variantName)
     {

@@ -32,6 +32,9 @@ internal static class AnnouncedChanges
         // It is judged like a file of format 2, so its halt fails and hides the latency that it expects.
         @"^run first\.yaml: exit code 1 instead of 0 ",
         @"^first/halted/result\.json: \S*\.(status|exitCode|missed|bounds\[0\]\.(verdict|cause|censoring)): ",
+
+        // The caveat no-reference is gone.
+        @"^scripts/reference/result\.json: \S*\.findings\[\d+\], plan-caveat #1, is missing",
     ];
 
     public static bool Has(string change) =>

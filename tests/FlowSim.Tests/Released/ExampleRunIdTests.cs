@@ -38,7 +38,7 @@ public sealed class ExampleRunIdTests
             if (!File.Exists(file)) continue;
             string text = string.Join('\n', File.ReadLines(file).Where(line => !line.TrimStart().StartsWith('#')));
             if (!plans.TryGetValue(text, out string[]? planned))
-                plans[text] = planned = Sizes.AreFull ? PlannedIds.Lines(file) : PlannedIds.SampledLines(file);
+                plans[text] = planned = StoredReading.Of("", () => LinesOf(file), new Version(0, 12, 0));
             string[] released = File.ReadAllLines(PlannedIds.PathOf(file));
             Assert.That(planned, Is.EqualTo(Sizes.AreFull ? released : PlannedIds.Sampled(released)),
                 $"the file in {archive} has no new key, so the planner must give it the same runs");
@@ -46,6 +46,9 @@ public sealed class ExampleRunIdTests
 
         Assert.That(plans, Is.Not.Empty);
     }
+
+    private static string[] LinesOf(string file) =>
+        Sizes.AreFull ? PlannedIds.Lines(file) : PlannedIds.SampledLines(file);
 
     /// <remarks>Only the full size has the two slowest. The study rare-restore screens seeds too, and rolling-plan has
     /// the same bugs.</remarks>

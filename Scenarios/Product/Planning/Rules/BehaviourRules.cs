@@ -82,27 +82,6 @@ internal static class BehaviourRules
         }
     }
 
-    /// <summary>Warns if, under <c>rolling</c>, nothing specifies the height from which the new rules are correct.
-    /// </summary>
-    public static IEnumerable<Note> Unspecified(PlannedRun run)
-    {
-        if (run.Spec.Upgrade is not { Strategy: RollingUpgrade, HasNetworkReference: false } upgrade) yield break;
-        Image[] specified = [upgrade.Images[0], .. ChangesOf(run).Select(change => upgrade.Images[change.Image])];
-        foreach (Rollout rollout in upgrade.Rollouts.Where(rollout => RolesIn(rollout, run).Length > 0)
-            .OrderBy(rollout => rollout.From).DistinctBy(rollout => rollout.Image))
-        {
-            Image image = upgrade.Images[rollout.Image];
-            if (!specified.All(other => Differ(AtFirst(image, run), AtFirst(other, run)))) continue;
-            yield return new Note($"unspecified {image.Name}",
-                $"'{image.Name}' changes the execution rules, but under 'rolling' nothing defines the height from "
-                + "which they are correct, so every node with this image counts as diverged on the affected chunks; "
-                + "write 'reference: network' to compare nodes with the sealed chain, or "
-                + $"for instance 'specified: [ {{ image: {image.Name}, "
-                + Invariant($"from-height: {PlannedLength.ViewAt(rollout.From, run.Set) + 1} }} ]', or put an ")
-                + "unintended change under the image's 'bugs'");
-        }
-    }
-
     /// <summary>
     /// Warns if an old image stops one block late because it can create the next protocol version but not decode it.
     /// flow-go does so with its unfinished version 3.

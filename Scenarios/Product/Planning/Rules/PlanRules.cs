@@ -107,7 +107,6 @@ internal static class PlanRules
         new Noted<PlannedRun>(ImageRules.NoWayBack),
         new Noted<PlannedRun>(BehaviourRules.EarlyRollout),
         new Noted<PlannedRun>(BehaviourRules.Untied),
-        new Noted<PlannedRun>(BehaviourRules.Unspecified) { Caveat = "no-reference" },
         new Noted<PlannedRun>(BehaviourRules.StopsLate),
         new Noted<PlannedRun>(MaxVersionRules.TooWide),
         new Noted<PlannedRun>(MaxVersionRules.NoBoundary),

@@ -26,7 +26,6 @@ internal static class StudyDefaults
         new("pipeline.switches.ledger", "service", "in-process"),
         new("pipeline.workload.rate", "0.5", Required),
         new("pipeline.clusters", "at most one per four collection nodes", Required),
-        new("network.broadcast", "gossip", "direct"),
         new("epoch.views", Fitted, Required),
         new("protocol.staking-views", Fitted, Required),
         new("protocol.dkg-phase-views", "as short as a DKG allows", Required),

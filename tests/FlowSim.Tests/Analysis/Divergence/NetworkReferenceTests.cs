@@ -4,7 +4,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Tests.Divergence;
 
-/// <summary>Under <c>reference: network</c>, nodes are compared with the sealed chain or with their largest group.
+/// <summary>In a rolling upgrade, nodes are compared with the sealed chain or with their largest group.
 /// </summary>
 public sealed class NetworkReferenceTests
 {
@@ -50,10 +50,14 @@ public sealed class NetworkReferenceTests
     public void A_larger_group_with_a_bug_does_not_set_the_rules() =>
         Assert.That(Marks(LogOf(Text("onn", "ooo", $"{NewRules}, {Bug}")), 3, 3), Is.EqualTo("-xx ---"));
 
+    [Test]
+    public void A_written_reference_keeps_the_rules_of_the_first_image() => Assert.That(
+        Marks(LogOf($"{Text("nnn", "nnn", NewRules)}\n      reference: specified"), 3, 3), Does.StartWith("xxx"));
+
     [TestCase("strategy: { name: compiled-height }", "'rolling' only")]
     [TestCase("specified: [ { image: new, from-height: 5 } ]", "remove one")]
     public void A_second_definition_of_the_correct_result_is_refused(string key, string words) => Assert.That(
-        () => Plan.Of(ScenarioFile.Of("s.yaml", $"{Text("on", "ooo", Bug)}\n      {key}")),
+        () => Plan.Of(ScenarioFile.Of("s.yaml", $"{Text("on", "ooo", Bug)}\n      reference: network\n      {key}")),
         Throws.InstanceOf<ScenarioException>().With.Message.Contain(words));
 
     [Test]
@@ -140,7 +144,6 @@ public sealed class NetworkReferenceTests
                 duration: { time: 40s }
                 may-halt: true
                 upgrade:
-                  reference: network
                   images: [ { name: old, version: 0.41.0 }, { name: new, version: 0.42.0, {{newImage}} } ]
                   initial: [ { image: new, of: { nodes: [{{nodes}}] } } ]
             """);

@@ -95,10 +95,11 @@ public sealed class TroubledEpochTests
             .Single(one => one.Obstacle.Cause is StallCause.EpochFallback).Obstacle.Nodes
             .Count(node => node.Name.StartsWith("access", StringComparison.Ordinal))), Is.All.EqualTo(access));
 
-    [Test]
-    public void Alternating_calls_can_miss_the_third_access_node() => Assert.That(
-        WithFault(3, "{ crash: { nodes: [access-001, access-002] }, during: 0s.. }", ", access-failover: alternate")
-            .Select(run => run["fallback-time"]), Has.Some.GreaterThan(0));
+    [TestCase("", true)]
+    [TestCase(", access-failover: in-order", false)]
+    public void By_default_calls_can_miss_the_third_access_node(string keys, bool fallsBack) => Assert.That(
+        WithFault(3, "{ crash: { nodes: [access-001, access-002] }, during: 0s.. }", keys)
+            .Any(run => run["fallback-time"] > 0), Is.EqualTo(fallsBack));
 
     /// <summary>The DKG lasts from 35 s to 225 s, and the commit is due at 280 s.</summary>
     private static IEnumerable<Measurement> WithFault(int access, string fault, string keys = "") =>

@@ -7,8 +7,14 @@ public sealed class GossipScenarioTests
 {
     private const string Profile = "profile: mainnet-2024";
 
-    [TestCase("profile: mainnet-2024", null)]
-    [TestCase("profile: mainnet-2025", null)]
+    [TestCase("profile: jolteon-aws", null)]
+    [TestCase("profile: mainnet-2023", 1)]
+    [TestCase("profile: mainnet-2023-april", 1)]
+    [TestCase("profile: mainnet-2024", 1)]
+    [TestCase("profile: mainnet-2025", 1)]
+    [TestCase("profile: testnet-2024", 1)]
+    [TestCase("profile: testnet-2026", 1)]
+    [TestCase("profile: hundreds-each", 1)]
     [TestCase("profile: mainnet-2026", 1)]
     [TestCase("profile: mainnet-2026\n    network: { broadcast: direct }", null)]
     [TestCase("profile: mainnet-2024\n    network: { broadcast: gossip, gossip-hop: 10ms }", 10)]
@@ -22,7 +28,7 @@ public sealed class GossipScenarioTests
     [Test]
     public void A_cost_per_hop_without_gossip_is_noted()
     {
-        using Tiny tiny = With($"{Profile}\n    network: {{ gossip-hop: 5ms }}");
+        using Tiny tiny = With($"{Profile}\n    network: {{ broadcast: direct, gossip-hop: 5ms }}");
         Assert.That(PlanNotes.Warnings(First(tiny).Scenario),
             Has.One.Contains("'network.gossip-hop' (5ms) has no effect"));
     }

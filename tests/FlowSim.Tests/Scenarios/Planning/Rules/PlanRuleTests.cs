@@ -138,9 +138,6 @@ public sealed class PlanRuleTests
         ["BehaviourRules.EarlyRollout"] = (AtHeight("window: 30s", "window: 20s"),
             "apply the new rules to old blocks"),
         ["BehaviourRules.Untied"] = (ByVersion("view: 120", "view: 119"), "'cheaper' is not tied to the activation"),
-        ["BehaviourRules.Unspecified"] = (World("upgrade: { rollouts: [ { image: new, from: 8s } ], " + Images.Replace(
-            "0.42.0", "0.42.0, behaviours: [ { name: fees, sensitivity: 1 } ]", StringComparison.Ordinal) + " }"),
-            "'specified: [ { image: new, from-height: 11 } ]'"),
         ["BehaviourRules.StopsLate"] = (World("protocol: { staking-views: 170, dkg-phase-views: 15, "
             + "safety-threshold: 30, extension-views: 100, "
             + "governance: [ { at: 20s, protocol-version: { version: 3, view: 120 } } ] }",
