@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Measures;
+using FlowSim.Contracts;
 using FlowSim.Faults;
 using FlowSim.HotStuff;
 using FlowSim.ProtocolState;
@@ -19,6 +20,10 @@ internal sealed class EpochObstacles(RunSpec spec, NodeConditions nodes, List<Di
     /// <summary>The newest epoch whose DKG has ended at any node.</summary>
     private ulong lastDkg;
 
+    /// <summary>The last epoch whose first DKG phase passed while a failing system transaction held up the setup.
+    /// </summary>
+    private ulong? heldUp;
+
     private KeyValueSnapshot? state;
     private Disruption? fallback;
 
@@ -33,6 +38,8 @@ internal sealed class EpochObstacles(RunSpec spec, NodeConditions nodes, List<Di
     public void Finalized(Block block, SimTime at)
     {
         if (block.State is not KeyValueSnapshot after) return;
+        if (HasSystemTransactionFailed(block) && after.Epochs.Phase is EpochPhase.Staking
+            && block.View > after.Epochs.Current.Setup.Views.Phase1Final) heldUp = after.EpochCounter;
         if (state is { Epochs.IsFallback: false } && after.Epochs.IsFallback)
             fallback = new(StalledStage.Epochs, new Outage(at, null), block.View.Value, Of(block, state, at), default);
         else if (!after.Epochs.IsFallback) Close(at, at);
@@ -69,14 +76,25 @@ internal sealed class EpochObstacles(RunSpec spec, NodeConditions nodes, List<Di
     {
         bool isLate = before.Epochs.Phase is not EpochPhase.Committed
             && block.View.Value + before.FinalizationSafetyThreshold >= before.Epochs.Current.FinalView.Value;
-        return new Blocker(isLate ? StallCause.EpochFallback : StallCause.InvalidEpochEvent, block.Height.Value,
-            isLate && before.Epochs.Next is { } next
-                ? [.. Keyless(next), .. Voteless(next, at), .. Blocking(before, at)]
-                : [])
+        Blocker blocker = new(StallCause.InvalidEpochEvent, block.Height.Value, [])
         {
             Index = (int)before.Epochs.Current.Counter + 1,
         };
+        if (!isLate) return blocker;
+        if (HasSystemTransactionFailed(block) || heldUp == before.EpochCounter)
+            return blocker with { Cause = StallCause.InvalidVersionBeacon };
+        return blocker with
+        {
+            Cause = StallCause.EpochFallback,
+            Nodes = before.Epochs.Next is { } next
+                ? [.. Keyless(next), .. Voteless(next, at), .. Blocking(before, at)]
+                : [],
+        };
     }
+
+    /// <summary>Whether the system transaction failed in the last block that is sealed as of a block.</summary>
+    private static bool HasSystemTransactionFailed(Block block) => block.Payload
+        is Payload.Main { LastSeal.Result.Contracts: SystemContracts { HasSystemTransactionFailed: true } };
 
     /// <summary>The participants that the DKG left without a key, if the others are too few.</summary>
     private IEnumerable<InvolvedNode> Keyless(EpochEntry next)

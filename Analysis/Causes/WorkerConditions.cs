@@ -81,6 +81,7 @@ internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, Unsea
         if (crashes.Contains((node, block))) return NodeStallState.CrashedOnChunk;
         if (drained.TryGetValue(node, out Height stop) && block >= stop)
             return stop == DrainsAt ? NodeStallState.Outdated : NodeStallState.StoppedByOperator;
+        if (assigning is not null && block >= StopFlagOf(node)) return NodeStallState.Outdated;
         if (interruptions[node] is null) return null;
         if (outdated.TryGetValue(node, out string? image) && image == nodes.ImageOf(node))
             return NodeStallState.Outdated;
@@ -91,6 +92,10 @@ internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, Unsea
     public ExecutionResult? ResultOf(int node, BlockId block) => Executors[node] is { } running
         ? running.ResultOf(block)
         : work.KeptOn(block).LastOrDefault(one => one.Node == node).Result;
+
+    /// <summary>The height from which a verifier's flag makes it skip chunks; null without a flag.</summary>
+    private Height? StopFlagOf(int node) =>
+        spec.Upgrade?.Strategy.VerifierStop(nodes.ImageOf(node) == spec.Upgrade.FirstOf(node).Name);
 
     /// <summary>Every node learns of a block a moment after the first, which is no catching up.</summary>
     private bool IsBelow(int node, Height needed) => recorder.LagOf(node) > 1

@@ -70,7 +70,7 @@ internal sealed class GrantedVersions
 
     /// <summary>
     /// The version boundaries expected once the pending calls are executed. A boundary with a lower version than an
-    /// earlier boundary is ignored, because nodes drop a version beacon whose versions decrease.
+    /// earlier boundary is ignored: it is a minimum, which the nodes that passed the earlier one meet already.
     /// </summary>
     private List<VersionBoundary> Expected(VersionTable table)
     {

@@ -149,4 +149,8 @@ internal enum StallCause : byte
 
     /// <summary>Access nodes take the transactions, but none reaches a collection node.</summary>
     NotForwarded,
+
+    /// <summary>An invalid version beacon failed the system transaction, which therefore prepared no epoch in time.
+    /// </summary>
+    InvalidVersionBeacon,
 }

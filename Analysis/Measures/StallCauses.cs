@@ -136,6 +136,8 @@ internal static class StallCauses
             StallCause.EpochFallback =>
                 new("a missed commit deadline", Invariant($"epoch {found.Index} was not committed by its deadline")),
             StallCause.InvalidEpochEvent => new("an invalid epoch event", $"{block} sealed an invalid epoch event"),
+            StallCause.InvalidVersionBeacon => new("an invalid version beacon",
+                "an invalid version beacon failed the system transaction, which prepares the next epoch"),
             StallCause.LateVerifiers => new("late verifiers", "the drain waited for late verifiers",
                 CauseTrait.Accumulates),
             StallCause.UnavailableAccessNodes => new("unavailable access nodes", "access nodes were unavailable",

@@ -3,15 +3,17 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Timeline;
 
-/// <summary>Describes governance transactions that the version beacon contract reverts, which no node
-/// reports.</summary>
+/// <summary>Describes transactions that fail in the version beacon contract, which no node reports: governance's, and
+/// the system transaction.</summary>
 /// <param name="protocol">The run's protocol; null if contracts are not modelled.</param>
 internal sealed class ContractRefusals(ProtocolSpec? protocol)
 {
     private readonly BoundaryCalls contract = new(VersionTable.Empty(protocol?.FreezePeriod ?? 0));
     private Height final;
+    private bool isBeaconInvalid;
 
-    /// <summary>One line per reverted transaction in a newly finalized block.</summary>
+    /// <summary>One line per reverted transaction in a newly finalized block, and one if the system transaction begins
+    /// or ceases to fail there.</summary>
     public IReadOnlyList<string> In(Notice notice) => notice is Notice.Finalized { Block: var block } ? In(block) : [];
 
     /// <inheritdoc cref="In(Notice)"/>
@@ -19,11 +21,18 @@ internal sealed class ContractRefusals(ProtocolSpec? protocol)
     {
         if (block.Height <= final) return [];
         final = block.Height;
-        return
+        List<string> lines =
         [
             .. BoundaryCalls.In(block).Select(call => contract.Execute(call, final)).OfType<RevertedCall>()
                 .Select(reverted => FormattableString.Invariant($"in the block at height {final.Value} the contract ")
                     + $"rejects {reverted.Subject}: {reverted.Reason}"),
         ];
+        bool wasBeaconInvalid = isBeaconInvalid;
+        isBeaconInvalid = !contract.TryEndBlock(final);
+        if (isBeaconInvalid == wasBeaconInvalid) return lines;
+        lines.Add(FormattableString.Invariant($"from height {final.Value} the system transaction ") + (isBeaconInvalid
+            ? "fails, so no beacon is sent and no epoch advances: the version boundaries have falling versions"
+            : "succeeds again"));
+        return lines;
     }
 }

@@ -23,6 +23,10 @@ internal sealed class Ledger(Archive archive)
     /// <summary>The node's finalized height.</summary>
     public Height Height { get; private set; } = archive.Root;
 
+    /// <summary>The lowest height in the node's own database, which begins with its root snapshot. The shared archive
+    /// has lower blocks too.</summary>
+    public Height Lowest { get; init; }
+
     /// <summary>The last height at which this ledger agrees with the shared archive.</summary>
     private Height Common => branch is null ? Height : new Height(branchStart.Value - 1);
 
@@ -33,6 +37,7 @@ internal sealed class Ledger(Archive archive)
         return new Ledger(archive)
         {
             Height = Height,
+            Lowest = Lowest,
             branch = branch is null ? null : [.. branch],
             branchStart = branchStart,
             isDiscarded = isDiscarded,

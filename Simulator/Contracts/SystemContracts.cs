@@ -24,6 +24,9 @@ internal sealed record SystemContracts(
     /// they leave the contracts unchanged.</summary>
     internal Height SporkedAt { get; private init; }
 
+    /// <summary>Whether the last block's system transaction failed, and so left a beacon unsent.</summary>
+    internal bool HasSystemTransactionFailed => Versions.IsDirty;
+
     /// <summary>The contracts after a spork (FlowEpoch.cdc, resetEpoch).</summary>
     /// <param name="epoch">The epoch that begins.</param>
     /// <param name="root">The height of the spork's root.</param>
@@ -42,7 +45,9 @@ internal sealed record SystemContracts(
         List<ServiceEvent> events = [];
         SystemContracts next = this;
         foreach (ContractCall call in calls.Items()) next = next.After(call, height, events);
-        (VersionTable versions, ServiceEvent.VersionBeacon? beacon) = next.Versions.Heartbeat(height);
+
+        // A failed system transaction advances no epoch either, and the next block's tries the same beacon again.
+        if (next.Versions.Heartbeat(height) is not var (versions, beacon)) return (next, events);
         if (beacon is not null)
         {
             events.Add(beacon);

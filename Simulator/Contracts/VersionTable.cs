@@ -30,6 +30,15 @@ internal sealed record VersionTable
     /// <summary>A table without versions.</summary>
     public static VersionTable Empty(ulong freezePeriod) => new([new VersionBoundary(default, "0.0.0")], freezePeriod);
 
+    /// <summary>The table of a chain at a height, as far as its latest beacon shows it.</summary>
+    /// <param name="announced">The beacon's boundaries, by height.</param>
+    public static VersionTable Of(IEnumerable<VersionBoundary> announced, Height at, ulong freezePeriod)
+    {
+        VersionTable empty = Empty(freezePeriod);
+        VersionBoundary[] all = [.. empty.Boundaries.Concat(announced).DistinctBy(boundary => boundary.Height)];
+        return empty with { Boundaries = all, Upcoming = all.Count(boundary => boundary.Height <= at) };
+    }
+
     /// <summary>The table after a call. Returns this table if the call is reverted or is for another
     /// contract.</summary>
     internal VersionTable After(ContractCall call, Height at) => call switch
@@ -66,14 +75,18 @@ internal sealed record VersionTable
 
     /// <summary>Runs in every block's system transaction; emits a beacon if the boundaries changed or one was passed.
     /// </summary>
+    /// <remarks>The contract does not check that versions rise, but the FVM validates each service event that is
+    /// emitted (model/convert/service_event.go). Its error fails every transaction that the service account does not
+    /// pay for (fvm/environment/event_emitter.go), and the system transaction has no payer.</remarks>
     /// <param name="at">The height being executed.</param>
-    /// <returns>The new table, and the beacon or null.</returns>
-    public (VersionTable Next, ServiceEvent.VersionBeacon? Beacon) Heartbeat(Height at)
+    /// <returns>The new table, and the beacon or null. Null if an invalid beacon fails the transaction.</returns>
+    public (VersionTable Next, ServiceEvent.VersionBeacon? Beacon)? Heartbeat(Height at)
     {
         int upcoming = Upcoming;
         while (upcoming < Boundaries.Count && Boundaries[upcoming].Height <= at) upcoming++;
         if (upcoming == Upcoming && !IsDirty) return (this, null);
         var beacon = new ServiceEvent.VersionBeacon([.. Boundaries.Skip(upcoming - 1)], Sequence);
+        if (!BeaconValidity.IsValid(beacon)) return null;
         return (this with { Upcoming = upcoming, Sequence = Sequence + 1, IsDirty = false }, beacon);
     }
 

@@ -46,8 +46,8 @@ internal sealed record ExecutionSpec
     /// <summary>A node serves the results of this many blocks below the sealed height. An assumption.</summary>
     public ulong ServedHeights { get; init; } = 500;
 
-    /// <summary>Scripts can read the system contracts at up to this many blocks below the sealed height. The value may
-    /// exceed <see cref="ServedHeights"/>.</summary>
+    /// <summary>Scripts, of clients as of nodes, can read the state at up to this many blocks below the sealed height.
+    /// The value may exceed <see cref="ServedHeights"/>.</summary>
     /// <remarks>
     /// According to Flow's documentation, an execution node runs scripts on about its last 100 blocks, and an access
     /// node that indexes execution data on any block since the last upgrade. Operators have not published which kind

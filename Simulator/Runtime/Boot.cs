@@ -96,10 +96,7 @@ internal sealed class Boot
         Ledger chain = disks[highest].Chain!;
         Disk written = disks[highest].Written!;
         Height known = ((Payload.Main)written.Finalized.Payload!).LastSeal.Height;
-        var beacons = new SealedBeacons();
-        foreach (SealedBeacon beacon in ((KeeperDisk)written.Engine!).Beacons) beacons.Add(beacon);
-        Snapshot snapshot = SporkRoot.On(chain, Array.ConvertAll(disks, disk => disk.Written), beacons,
-            spec.Upgrade!.Strategy.Knowledge, begins);
+        Snapshot snapshot = SporkRoot.On(spec, chain, Array.ConvertAll(disks, disk => disk.Written), begins);
         engines!.BeginAnew(chain, known);
         spork = new SporkStart(snapshot, disks.Length);
         fleet.ForgetBackups();
@@ -112,7 +109,7 @@ internal sealed class Boot
 
         // The spork discards all backups, so a node that is restored later may need the root block. This otherwise
         // unused ledger keeps the archive from pruning that block.
-        if (spec.Upgrade.Operators.Restores is not null || spec.Upgrade.Acts.Any(act => act is OperatorAct.Restore))
+        if (spec.Upgrade!.Operators.Restores is not null || spec.Upgrade.Acts.Any(act => act is OperatorAct.Restore))
             _ = new Ledger(archive, snapshot.Head.Height);
         return (highest, snapshot.Head);
     }
@@ -128,7 +125,7 @@ internal sealed class Boot
     {
         disk.Chain?.Discard();
         disk.Written = spork!.Prepare(node, disk.Written);
-        disk.Chain = new Ledger(archive, spork.Snapshot.Head.Height);
+        disk.Chain = LedgerFrom(spork.Snapshot);
         disk.Schema = 0;
     }
 
@@ -159,8 +156,21 @@ internal sealed class Boot
 
     private ICore Born(int node, NodeDisk disk, Snapshot snapshot)
     {
-        disk.Chain = new Ledger(archive, snapshot.Head.Height);
+        disk.Chain = LedgerFrom(snapshot);
         return Made(node, Disk.Bootstrapped(snapshot.Head), disk.Chain, isRestart: false, snapshot);
+    }
+
+    /// <summary>The chain of a node that starts from a snapshot, which reaches back from its sealed block for as long
+    /// as transactions live, but not beyond a spork (state/protocol/badger/snapshot.go).</summary>
+    private Ledger LedgerFrom(Snapshot snapshot)
+    {
+        ulong sealedHeight = snapshot.Segment[0].Height.Value;
+        ulong extraBlocks = ulong.Min(sealedHeight, spec.Pipeline!.Clusters.TransactionExpiry);
+        ulong sporkedAt = spork?.Snapshot.Segment[0].Height.Value ?? 0;
+        return new Ledger(archive, snapshot.Head.Height)
+        {
+            Lowest = new Height(ulong.Max(sealedHeight - extraBlocks, sporkedAt)),
+        };
     }
 
     private ICore Made(int node, Disk disk, Ledger ledger, bool isRestart, Snapshot? snapshot)

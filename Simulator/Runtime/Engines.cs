@@ -31,10 +31,14 @@ internal sealed class Engines
     private readonly EpochPlanner? planner;
     private readonly EpochCommons? commons;
 
+    /// <summary>The version range of the blocks that no known beacon covers; null without a maximum version.</summary>
+    private VersionBoundary? rootRange;
+
     public Engines(RunSpec run, PipelineSpec spec, Roster roster)
     {
         (this.run, this.spec) = (run, spec);
         Roster = roster;
+        rootRange = run.Upgrade?.Strategy.InitialRange;
         ranks = Rank.Among(run.Nodes);
         collections = new FinalizedCollections(Block.Root(run.Epochs[0].FirstView));
         collectionLedgers = new CollectionLedger?[run.Nodes.Count];
@@ -77,8 +81,7 @@ internal sealed class Engines
         if (run.Protocol is not { } protocol) return RoleEngine(node, start, seams.Engine);
         var disk = start.Disk.Engine as KeeperDisk;
         start = start with { Beacons = BeaconsOf(start, disk) };
-        if (EnforcesRanges(node))
-            start = start with { Ranges = new(start.Image!, run.Upgrade!.Strategy.InitialRange!.Value, start.Beacons) };
+        if (EnforcesRanges(node)) start = start with { Ranges = new(start.Image!, rootRange!.Value, start.Beacons) };
         IEngine role = RoleEngine(node, start with { Disk = start.Disk with { Engine = disk?.Role } }, seams.Engine)!;
         var keeper = new StateKeeper(start, role, Parts(node, start, disk),
             new KeeperSpec(start.Image?.Protocol ?? protocol.Support, protocol.Ejection,
@@ -98,6 +101,12 @@ internal sealed class Engines
         collections.Follow(chain, from);
         Block root = chain.At(chain.Height)!.Block;
         plan.Begin(plan.EpochOf(root), root.State);
+        if (rootRange is null) return;
+
+        // The root has no beacon, but like every snapshot it names the range that is in force.
+        Seal last = ((Payload.Main)root.Payload!).LastSeal;
+        rootRange = ((SystemContracts)last.Result.Contracts!).Versions.Boundaries.Skip(1)
+            .LastOrDefault(boundary => boundary.Height <= last.Height.Next, rootRange.Value);
     }
 
     private IEngine? RoleEngine(int node, EngineStart start, Func<EngineStart, IEngine?, IEngine?>? replaced)
@@ -185,7 +194,7 @@ internal sealed class Engines
     };
 
     private bool EnforcesRanges(int node) =>
-        run.Upgrade?.Strategy.InitialRange is not null && run.Nodes[node].Role is Role.Execution or Role.Verification;
+        rootRange is not null && run.Nodes[node].Role is Role.Execution or Role.Verification;
 
     private StopControl? StopOf(int node, Image? image) => image is null || EnforcesRanges(node)
         ? null

@@ -3,6 +3,7 @@ using FlowSim.Contracts;
 using FlowSim.Epochs;
 using FlowSim.HotStuff;
 using FlowSim.ProtocolState;
+using FlowSim.Specs;
 using FlowSim.Upgrades;
 
 namespace FlowSim;
@@ -10,7 +11,9 @@ namespace FlowSim;
 /// <summary>The root from which a network restarts at a spork.</summary>
 /// <remarks>
 /// <para>As in flow-go (cmd/bootstrap), the execution state is that of the last sealed block, under a new root result,
-/// and a new epoch begins, with new clusters, new beacon keys and a new schedule. No unsealed result counts.</para>
+/// and a new epoch begins, with new clusters, new beacon keys and a new schedule. No unsealed result counts. The
+/// key-value store is new (cmd/bootstrap/cmd/rootblock.go), and the snapshot has no version beacon
+/// (state/protocol/inmem/convert.go), although the contract keeps its boundaries.</para>
 /// <para>A real spork also discards the unsealed blocks, and restarts the views. Here the root extends the highest
 /// finalized block, so that no height gets two finalized blocks. The unsealed ones are executed again, without effect
 /// on the system contracts. The root's view is above every earlier one, so nobody signs twice in a view, and messages
@@ -21,11 +24,8 @@ internal static class SporkRoot
     /// <summary>Appends the root to a chain, and returns the snapshot that all nodes start from.</summary>
     /// <param name="chain">The highest finalized chain of any node; the root is appended to it.</param>
     /// <param name="disks">The nodes' disks; null for those that never ran.</param>
-    /// <param name="beacons">The version beacons that a node of that chain has indexed.</param>
-    /// <param name="knowledge">Which version beacons the snapshot includes.</param>
     /// <param name="begins">When the new epoch is scheduled to begin.</param>
-    public static Snapshot On(
-        Ledger chain, IReadOnlyList<Disk?> disks, SealedBeacons beacons, BeaconKnowledge knowledge, SimTime begins)
+    public static Snapshot On(RunSpec run, Ledger chain, IReadOnlyList<Disk?> disks, SimTime begins)
     {
         Block tip = chain.At(chain.Height)!.Block;
         (Seal last, View view) = (((Payload.Main)tip.Payload!).LastSeal, Highest(tip, disks).Next);
@@ -41,13 +41,30 @@ internal static class SporkRoot
         };
         EpochState epochs = new(null, EpochEntry.Of(setup, EpochPlanner.RootCommit(setup)), null, IsFallback: false);
         Block root = Block.RootOn(tip, view,
-            new Payload.Main([], [], [], new Seal(last.BlockId, last.Height, result), before with { Epochs = epochs }));
+            new Payload.Main([], [], [], new Seal(last.BlockId, last.Height, result), NewStore(run, before, epochs)));
         chain.Append(new Message.Proposal(root, null));
 
         List<Block> segment = [];
         for (Height height = last.Height; height <= root.Height; height = height.Next)
             segment.Add(chain.At(height)!.Block);
-        return new Snapshot(segment, SnapshotServer.Told(beacons, knowledge));
+        return new Snapshot(segment, []);
+    }
+
+    /// <summary>A store with nothing that governance has set or scheduled.</summary>
+    /// <remarks>A planned spork has the newest version that its image reads, which is the bootstrap tool's default. A
+    /// spork that repairs an outage leaves most nodes their image, so operators name the chain's version instead
+    /// (--kvstore-version).</remarks>
+    private static KeyValueSnapshot NewStore(RunSpec run, KeyValueSnapshot before, EpochState epochs)
+    {
+        (UpgradeSpec upgrade, ProtocolSpec protocol) = (run.Upgrade!, run.Protocol!);
+        ulong version = upgrade.Strategy.Spork is { } planned
+            ? upgrade.Images[planned.Image].Protocol.NewestRead
+            : before.Version;
+        return new KeyValueSnapshot(version, null, epochs, protocol.ExtensionViews, protocol.SafetyThreshold)
+        {
+            Execution = before.Execution with { Upgrade = null },
+            Readiness = upgrade.Strategy.Readiness,
+        };
     }
 
     private static View Highest(Block tip, IReadOnlyList<Disk?> disks)

@@ -86,6 +86,18 @@ internal sealed record StopControl(SemanticVersion? NodeVersion, bool ExitsAtBou
             ? Stopped()
             : new StopStep(this, StopEffect.None);
 
+    /// <summary>The stop height for a beacon's first boundary that requires a newer version; null for none.</summary>
+    public Height? StopHeightIn(ServiceEvent.VersionBeacon beacon)
+    {
+        foreach (VersionBoundary boundary in beacon.Boundaries)
+        {
+            if (NodeVersion?.CompareTo(SemanticVersion.Parse(boundary.Version)) < 0)
+                return new Height(boundary.Height.Value + Beyond);
+        }
+
+        return null;
+    }
+
     private StopStep Stopped() =>
         new(this with { IsStopped = true }, Boundary.Exits ? StopEffect.Exit : StopEffect.None);
 
@@ -94,8 +106,8 @@ internal sealed record StopControl(SemanticVersion? NodeVersion, bool ExitsAtBou
         if (NodeVersion is null || BeaconSeen >= height) return this;
         if (knowledge.Highest(height) is not { } newest || BeaconSeen >= newest.SealHeight) return this;
         StopControl seen = this with { BeaconSeen = newest.SealHeight };
-        return seen.Changed(new StopBoundary(
-            Stop(NodeVersion, newest.Beacon), ExitsAtBoundary, StopSource.VersionBeacon)) ?? seen;
+        return seen.Changed(new StopBoundary(StopHeightIn(newest.Beacon), ExitsAtBoundary, StopSource.VersionBeacon))
+            ?? seen;
     }
 
     /// <summary>Sets a new stop boundary; null if refused. An operator and a version beacon can move each other's stop
@@ -107,18 +119,6 @@ internal sealed record StopControl(SemanticVersion? NodeVersion, bool ExitsAtBou
             || boundary.BeforeHeight < stop
             ? this with { Boundary = boundary }
             : null;
-    }
-
-    /// <summary>The stop height for the first boundary that requires a newer version.</summary>
-    private Height? Stop(SemanticVersion version, ServiceEvent.VersionBeacon beacon)
-    {
-        foreach (VersionBoundary boundary in beacon.Boundaries)
-        {
-            if (version.CompareTo(SemanticVersion.Parse(boundary.Version)) < 0)
-                return new Height(boundary.Height.Value + Beyond);
-        }
-
-        return null;
     }
 }
 

@@ -82,6 +82,10 @@ internal sealed class VersionPlan
             case Notice.Sporked spork when upgrade.Strategy.Spork is not null:
                 activation = sporked = spork.FirstExecuted;
                 break;
+            case Notice.Sporked spork when upgrade.Strategy.Awaits != AwaitedEvent.Nothing:
+                // The new root has no beacon and no pending version, so an activation ahead must be announced again.
+                IsAnnounced &= IsActive(spork.Root.Height);
+                break;
             case Notice.Finalized { Block: var block } when activation is null && IsAnnounced && change is not null:
                 activation = change.First(sporked)
                     ?? (change.Applies(block.Height, block.State, sporked, block.Timestamp) ? block.Height : null);

@@ -1,3 +1,4 @@
+using FlowSim.Contracts;
 using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Evidence.Conformance;

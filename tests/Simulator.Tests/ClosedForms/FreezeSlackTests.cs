@@ -48,7 +48,7 @@ public sealed class FreezeSlackTests
     {
         ulong boundary = Event + (ulong)distance;
         ServiceEvent.VersionBeacon beacon = VersionTable.Empty((ulong)freeze)
-            .Set(Boundary(boundary), new Height(Event)).Heartbeat(new Height(Event)).Beacon!;
+            .Set(Boundary(boundary), new Height(Event)).Heartbeat(new Height(Event))!.Value.Beacon!;
         var node = new Node();
         for (int final = 1; final < (int)boundary + 60; final++)
         {

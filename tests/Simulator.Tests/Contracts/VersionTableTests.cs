@@ -88,6 +88,27 @@ public sealed class VersionTableTests
     public void Heights_that_no_block_of_the_chain_executed_are_passed_all_the_same() =>
         Beacon(WithOne.After(20, Set(3_000, "2.0.0")).At(3_500), 2, Two);
 
+    [Test]
+    public void Falling_versions_fail_the_system_transaction_until_the_lower_one_is_passed()
+    {
+        SystemContracts failing = WithOne.After(20, Set(3_000, "0.9.0"));
+        Silent(WithOne.At(20, Set(3_000, "0.9.0")));
+        Silent(failing.At(2_000));
+        Beacon(failing.After(2_000).At(3_000), 1, new VersionBoundary(new Height(3_000), "0.9.0"));
+        Beacon(failing.At(21, new ContractCall.DeleteBoundary(new Height(3_000))), 1, Sentinel, One);
+    }
+
+    [Test]
+    public void A_failed_system_transaction_sets_up_no_epoch_and_keeps_the_other_transactions()
+    {
+        SystemContracts failing = Root.After(10, Set(2_000, "1.0.0"), Set(3_000, "0.9.0"));
+        ServiceEvent ejection = new ServiceEvent.EjectNode(new NodeId(5));
+
+        Assert.That(failing.EventsAt(StakingEnd, new ContractCall.Emit(ejection)), Is.EqualTo([ejection]));
+        Assert.That(failing.After(StakingEnd).Clock.Phase, Is.EqualTo(ContractPhase.Staking));
+        Assert.That(failing.After(StakingEnd, Set(3_000, "1.0.1")).Clock.Phase, Is.EqualTo(ContractPhase.Setup));
+    }
+
     private static void Beacon((SystemContracts, System.Collections.Generic.IReadOnlyList<ServiceEvent> Events) result,
         ulong sequence, params VersionBoundary[] boundaries)
     {

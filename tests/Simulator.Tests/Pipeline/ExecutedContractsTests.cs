@@ -82,6 +82,10 @@ public sealed class ExecutedContractsTests
 
         void AssertReadable(Driven asked)
         {
+            foreach (Block block in chain) asked.Hear(new Message.Pipeline.ScriptRequest(block.Id, 5), 3);
+            Assert.That(asked.SentOf<Message.Pipeline.ScriptResponse>().Select(sent => sent.Message.State),
+                Is.EqualTo(node.Said<Notice.Executed>()
+                    .Select(e => e.Result.Height.Value >= lowest ? e.Result.End : (Commitment?)null)));
             foreach (Block block in chain) asked.Hear(new Message.Pipeline.ContractQuery(block.Id, 5), 3);
             Assert.That(asked.SentOf<Message.Pipeline.ContractAnswer>()
                 .Select(sent => sent.Message).Zip(chain)

@@ -3,8 +3,6 @@ namespace FlowSim.Tests.Upgrades;
 /// <summary>Which beacon a node finds.</summary>
 public sealed class SealedBeaconTests
 {
-    private static readonly ServiceEvent.VersionBeacon Invalid = new([], 9);
-
     [Test]
     public void The_newest_at_or_below_a_height_is_found()
     {
@@ -19,11 +17,10 @@ public sealed class SealedBeaconTests
     }
 
     [Test]
-    public void Of_a_block_the_last_valid_one_is_kept()
+    public void Of_a_block_the_last_one_is_kept()
     {
         var beacons = new SealedBeacons();
-        beacons.AddLastOf(new Height(10), [Beacon(1), Beacon(2), Invalid, new ServiceEvent.EjectNode(new NodeId(1))]);
-        beacons.AddLastOf(new Height(11), [Invalid]);
+        beacons.AddLastOf(new Height(10), [Beacon(1), Beacon(2), new ServiceEvent.EjectNode(new NodeId(1))]);
         Assert.That(Found(beacons, 11), Is.EqualTo(2));
     }
 

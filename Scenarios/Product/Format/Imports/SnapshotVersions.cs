@@ -1,5 +1,3 @@
-using FlowSim.Upgrades;
-
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>What a protocol snapshot requires of the nodes' software.</summary>

@@ -105,7 +105,8 @@ internal static class GovernanceRules
             if (standing.Values[i].CompareTo(standing.Values[i - 1]) >= 0 || plan.Text.Specified.Count > 0) continue;
             throw at.Error(FormattableString.Invariant($"version {standing.Values[i]} at height {standing.Keys[i]} is ")
                 + FormattableString.Invariant($"older than {standing.Values[i - 1]} at height {standing.Keys[i - 1]}, ")
-                + "and nodes ignore such a beacon; write ascending versions, or add 'specified' to simulate this");
+                + "so the beacon is invalid and fails every block's system transaction, which also advances the "
+                + "epoch; write ascending versions, or add 'specified' to simulate this");
         }
     }
 

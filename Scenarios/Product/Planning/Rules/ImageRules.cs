@@ -186,6 +186,7 @@ internal static class ImageRules
         if (plan.Scenario.Protocol is { } protocol) versions.Add(protocol.Spec.Version);
         if (plan.Spec.Strategy.Readiness is not null)
             versions.UnionWith(plan.Spec.Images.Select(image => image.Protocol.NewestRead));
+        if (plan.Spec.Strategy.Spork is { } spork) versions.Add(plan.Spec.Images[spork.Image].Protocol.NewestRead);
         foreach (WrittenGovernance act in plan.Governance)
         {
             if (act.Call is ContractCall.Emit { Event: ServiceEvent.ProtocolStateVersionUpgrade asked })
@@ -197,7 +198,7 @@ internal static class ImageRules
         if (version <= versions.Max) return;
         string known = string.Join(", ", versions.Select(one => FormattableString.Invariant($"{one}")));
         throw at.Error(FormattableString.Invariant($"no block ever has version {version}; the initial version and ")
-            + FormattableString.Invariant($"those that governance activates are {known}"));
+            + FormattableString.Invariant($"those that the upgrade activates are {known}"));
     }
 
     /// <summary>Warns about images that no node gets in any set or grid cell.</summary>

@@ -1,4 +1,3 @@
-using FlowSim.Upgrades;
 using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Briefing;

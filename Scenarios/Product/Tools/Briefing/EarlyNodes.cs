@@ -1,5 +1,3 @@
-using FlowSim.Upgrades;
-
 namespace FlowSim.Scenarios.Briefing;
 
 /// <summary>Plans how nodes that run an HCU's release too early return to the previous version. Nothing stops a node

@@ -1,6 +1,5 @@
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
-using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Briefing;
 

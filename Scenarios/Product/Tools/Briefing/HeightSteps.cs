@@ -22,7 +22,7 @@ internal sealed class HeightSteps(BriefOrder order)
     private static readonly SimDuration StopsChecked = SimDuration.Zero - SimDuration.FromSeconds(600);
 
     private readonly FleetSchedule plan = order.Plan;
-    private readonly Upgrades.SemanticVersion target = order.Inventory.To;
+    private readonly SemanticVersion target = order.Inventory.To;
     private readonly Upgrades.Drain waits = VerifierTiming.DrainTimes;
     private readonly bool drains = order.Timing.Drains;
 

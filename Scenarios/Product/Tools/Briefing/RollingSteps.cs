@@ -67,7 +67,7 @@ internal static class RollingSteps
                 + StopText.Condition(order.RestartRule, Role.Execution),
             NodeScripts.State, "HEALTHY.", "Begin no other batch. Call unless the node is LAGGING."));
 
-    private static string Reinstalling(Upgrades.SemanticVersion target) =>
+    private static string Reinstalling(SemanticVersion target) =>
         $"Reinstalling {target} repairs no diverged node. Do not overwrite your backups.";
 
     private static SheetPart BeforeLeaving(BriefOrder order, string why, params SheetStep[] next) =>
@@ -99,7 +99,7 @@ internal static class RollingSteps
             fits + boundary, "Do not downgrade.");
     }
 
-    private static SheetStep Decision(string faulty, Upgrades.SemanticVersion target) =>
+    private static SheetStep Decision(string faulty, SemanticVersion target) =>
         new("Judge the reports", Who.Coordinator, "Change no version until you have all of them.", null,
             "Every node is HEALTHY.",
             $"If nodes print STALLED or STUCK, reinstall nothing, and go to '{StallSteps.Question}' If a node that "

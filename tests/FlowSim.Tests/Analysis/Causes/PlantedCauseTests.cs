@@ -178,6 +178,24 @@ public sealed class PlantedCauseTests
     }
 
     [Test]
+    public void An_invalid_version_beacon()
+    {
+        Told told = new($"protocol: {{ {Epochs} }}", "");
+        RunSpec spec = told.Spec;
+        Told failing = new(spec with
+        {
+            Protocol = spec.Protocol! with { Governance = [Boundary(2_000, "0.43.0"), Boundary(3_000, "0.42.5")] },
+            Stop = spec.Stop with { Time = SimTime.FromSeconds(120) },
+        });
+
+        Assert.That(failing.Run.Disruptions!.Single().Obstacle.Cause, Is.EqualTo(StallCause.InvalidVersionBeacon));
+        Assert.That(told.Run.Disruptions, Is.Empty);
+
+        static GovernanceAct Boundary(ulong height, string version) =>
+            new(SimTime.Zero, new ContractCall.SetBoundary(new VersionBoundary(new Height(height), version)));
+    }
+
+    [Test]
     public void An_extension_that_comes_too_late()
     {
         const string keys = Protocol + "faults: [ { crash: NODES, during: 40s..42s } ]";
@@ -265,6 +283,7 @@ public sealed class PlantedCauseTests
 
         public Told(RunSpec spec)
         {
+            Spec = spec;
             RunObserver observer = new(default, spec, 0);
             Run = observer.Measure(Simulation.Run(spec, [observer, this]));
             Story = RunStory.Of(spec, Run, RecordedTimeline.Of(Run.Course)!);
@@ -276,6 +295,8 @@ public sealed class PlantedCauseTests
         public List<(SimTime At, Block Block)> Chain { get; } = [];
 
         public List<ExecutionResult> Results { get; } = [];
+
+        public RunSpec Spec { get; }
 
         public Measurement Run { get; }
 

@@ -40,7 +40,8 @@ public sealed class GovernanceContradictionTests
         + "rejection")]
     [TestCase("version: 0.42.0 } }\n",
         "version: 0.42.0 } }\n        - { at: 30s, version-boundary: { height: 90, version: 0.41.1 } }\n",
-        "s.yaml:20:11: version 0.41.1 at height 90 is older than 0.42.0 at height 80, and nodes ignore such a beacon; "
+        "s.yaml:20:11: version 0.41.1 at height 90 is older than 0.42.0 at height 80, so the beacon is invalid and "
+        + "fails every block's system transaction, which also advances the epoch; "
         + "write ascending versions, or add 'specified' to simulate this")]
     [TestCase("version: 0.42.0 } }\n", "version: 0.42.0 } }\n        - { at: 30s, delete-boundary: 81 }\n",
         "s.yaml:20:11: no earlier action sets a boundary at height 81; there is nothing to delete")]

@@ -63,7 +63,7 @@ public sealed class OperationContradictionTests
         "      specified: [ { image: new, from-height: 80 }, { image: newer, from-height: 80 } ]\n      operators:",
         "s.yaml:46:62: this height is not above that of the previous change, 80; list changes in order")]
     [TestCase("      operators:", "      specified: [ { image: new, from-protocol-version: 3 } ]\n      operators:",
-        "s.yaml:46:29: no block ever has version 3; the initial version and those that governance activates are 2")]
+        "s.yaml:46:29: no block ever has version 3; the initial version and those that the upgrade activates are 2")]
     [TestCase(", execution-crash-every: 10h", ", execution-migration: 1m",
         "s.yaml:46:87: all images have the same 'schema', so no database is ever migrated; write 'schema: 1' for the "
         + "new image, or remove this")]

@@ -22,13 +22,13 @@ public sealed class VersionContradictionTests
     [TestCase("from: 40s", "from: 200s",
         "s.yaml:28:59: the run is planned to end at 3m20s; choose an earlier time, or a longer 'duration'")]
     [TestCase("from-protocol-version: 3", "from-protocol-version: 4",
-        "s.yaml:31:29: no block ever has version 4; the initial version and those that governance activates are 2, 3")]
+        "s.yaml:31:29: no block ever has version 4; the initial version and those that the upgrade activates are 2, 3")]
     [TestCase("      governance:\n        - { at: 20s, protocol-version: { version: 3, view: 120 } }\n    upgrade:\n"
         + "      strategy: { name: protocol-version }\n",
         "    upgrade:\n      releases: [ { image: new, at: 0s } ]\n",
         "s.yaml:15:28: releases only reach nodes that exit as outdated, and none does here; that requires a "
         + "version-boundary with the strategy 'hcu', or a protocol-version\ns.yaml:29:29: no block ever has version 3; "
-        + "the initial version and those that governance activates are 2")]
+        + "the initial version and those that the upgrade activates are 2")]
     [TestCase("sensitivity: 0.5, protocol-version: 3", "sensitivity: 0.5, protocol-version: 4",
         "s.yaml:24:69: the image does not support protocol state version 4 and exits at such a block; allowed: 0 to 3 "
         + "(see protocol-versions)")]
@@ -44,7 +44,7 @@ public sealed class VersionContradictionTests
         "version: 3, view: 120 } }\n        - { at: 30s, version-boundary: { height: 200, version: 0.42.0 } }",
         "s.yaml:16:11: under 'protocol-version' no node stops at a version boundary; remove this action")]
     [TestCase(Cheaper, Cheaper + Slip + ", protocol-version: 4 } ]\n",
-        "s.yaml:26:64: no block ever has version 4; the initial version and those that governance activates are 2, 3")]
+        "s.yaml:26:64: no block ever has version 4; the initial version and those that the upgrade activates are 2, 3")]
     [TestCase(Cheaper, Cheaper + Slip + ", from-height: 300 } ]\n",
         "s.yaml:26:59: the run is planned to last 251 views, so the height must not be greater; reduce it, or write a "
         + "longer 'duration'")]

@@ -1,4 +1,4 @@
-namespace FlowSim.Upgrades;
+namespace FlowSim.Chain;
 
 /// <summary>A semantic version, parsed and ordered as in flow-go (the Go package coreos/go-semver).</summary>
 /// <remarks>
