@@ -51,8 +51,8 @@ internal static class BriefVerb
         };
         Option<string?> height = new("--height")
         {
-            Description = "With hcu: the upgrade height on the real chain. Only shown in the runbook; the simulation "
-                + "uses its own heights.",
+            Description = "With hcu: the upgrade height on the real chain, for the runbook and the check against "
+                + "--snapshot. The simulation uses its own heights.",
         };
         Option<string?> protocol = new("--protocol-version")
         {
@@ -103,8 +103,8 @@ internal static class BriefVerb
         };
         Option<string?> snapshot = new("--snapshot")
         {
-            Description = "A file from 'flow snapshot save', instead of --epoch-ends. Also supplies the protocol "
-                + "version and the version boundaries, and detects epoch fallback mode (EFM). Requires --at.",
+            Description = "A file from 'flow snapshot save', instead of --epoch-ends. The plan is checked against "
+                + "its version boundaries, a pending protocol version and epoch fallback mode (EFM). Requires --at.",
         };
         Option<string> profile = new("--profile")
         {

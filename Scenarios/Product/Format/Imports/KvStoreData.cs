@@ -7,6 +7,8 @@ namespace FlowSim.Scenarios.Format;
 /// <remarks>Each protocol version may add fields, so values of every MessagePack type are skipped.</remarks>
 internal ref struct KvStoreData(ReadOnlySpan<byte> data)
 {
+    private const byte Nil = 0xc0;
+
     private ReadOnlySpan<byte> rest = data;
 
     /// <summary>The fields that hold a non-negative integer.</summary>
@@ -22,6 +24,22 @@ internal ref struct KvStoreData(ReadOnlySpan<byte> data)
         }
 
         return reader.rest.IsEmpty ? fields : throw new FormatException("there are bytes after its end");
+    }
+
+    /// <summary>The encoded value of a field; empty if the field is missing or nil.</summary>
+    /// <exception cref="FormatException">The data is not a map with text keys.</exception>
+    public static ReadOnlySpan<byte> Field(ReadOnlySpan<byte> data, string name)
+    {
+        KvStoreData reader = new(data);
+        for (long left = reader.MapLength(); left > 0; left--)
+        {
+            bool isWanted = reader.Key() == name;
+            ReadOnlySpan<byte> value = reader.rest;
+            reader.Value();
+            if (isWanted) return value is [Nil, ..] ? [] : value[..^reader.rest.Length];
+        }
+
+        return [];
     }
 
     private long MapLength() => Take(1)[0] switch
@@ -63,7 +81,7 @@ internal ref struct KvStoreData(ReadOnlySpan<byte> data)
     {
         (long bytes, long values) = code switch
         {
-            <= 0x7f or >= 0xe0 or 0xc0 or 0xc2 or 0xc3 => (0L, 0L),
+            <= 0x7f or >= 0xe0 or Nil or 0xc2 or 0xc3 => (0L, 0L),
             <= 0x8f => (0, 2 * (code & 0x0f)),
             <= 0x9f => (0, code & 0x0f),
             <= 0xbf => (code & 0x1f, 0),

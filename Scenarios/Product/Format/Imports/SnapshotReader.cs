@@ -1,4 +1,5 @@
 using System.Text;
+using FlowSim.ProtocolState;
 using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
@@ -51,11 +52,11 @@ internal static class SnapshotReader
     /// <summary>A snapshot with only the fields that <see cref="Members"/> reads.</summary>
     public static byte[] MembersExcerpt(InputFile file) => Excerpt(file, CurrentMembers);
 
-    /// <summary>Reads a snapshot's protocol version and version boundaries from disk.</summary>
+    /// <summary>Reads a snapshot's protocol versions and version boundaries from disk.</summary>
     /// <exception cref="ScenarioException">The file is missing, damaged or not a snapshot.</exception>
     public static SnapshotVersions Versions(string path) => Parse(
         InputFile.Read(path, path, problem => new ScenarioException(problem)),
-        root => SnapshotVersions.Of(root, Head(root)));
+        root => SnapshotVersions.Of(root, Head(root), Snapshot(path, root), FromStore(Head(root).State, UpgradeIn)));
 
     private static (ulong, IReadOnlyList<SnapshotMember>) CurrentMembers(SnapshotJson root)
     {
@@ -206,20 +207,7 @@ internal static class SnapshotReader
     /// </summary>
     private static (ulong? Threshold, ulong? Extension) ParametersOf(SnapshotJson state, SnapshotJson? older)
     {
-        Dictionary<string, ulong> store = [];
-        if (state.Find("KVStore")?.Named("KVStore").Find("Data") is { } data)
-        {
-            byte[] bytes = Bytes(data);
-            try
-            {
-                store = KvStoreData.Integers(bytes);
-            }
-            catch (FormatException wrong)
-            {
-                throw new FormatException($"KVStore.Data is not valid MessagePack: {wrong.Message}", wrong);
-            }
-        }
-
+        Dictionary<string, ulong> store = FromStore(state, data => KvStoreData.Integers(data)) ?? [];
         return (Views("FinalizationSafetyThreshold") ?? Views("EpochCommitSafetyThreshold"),
             Views("EpochExtensionViewCount"));
 
@@ -228,6 +216,32 @@ internal static class SnapshotReader
             : views is >= 1 and <= LongestEpoch ? views
             : throw new FormatException(FormattableString.Invariant(
                 $"{name} in KVStore.Data must be from 1 to {LongestEpoch}, but is {views}"));
+    }
+
+    /// <summary>The last accepted protocol version upgrade (kvstore/models.go, UpgradableModel).</summary>
+    private static VersionUpgrade? UpgradeIn(byte[] store)
+    {
+        ReadOnlySpan<byte> activator = KvStoreData.Field(store, "VersionUpgrade");
+        if (activator.IsEmpty) return null;
+        Dictionary<string, ulong> fields = KvStoreData.Integers(activator);
+        return fields.TryGetValue("Data", out ulong version) && fields.TryGetValue("ActivationView", out ulong view)
+            ? new VersionUpgrade(version, new View(view))
+            : throw new FormatException("VersionUpgrade lacks its version or its view");
+    }
+
+    /// <summary>Decodes part of the key-value store; null if the snapshot has no store.</summary>
+    private static T? FromStore<T>(SnapshotJson state, Func<byte[], T?> decode)
+    {
+        if (state.Find("KVStore")?.Named("KVStore").Find("Data") is not { } data) return default;
+        byte[] bytes = Bytes(data);
+        try
+        {
+            return decode(bytes);
+        }
+        catch (FormatException wrong)
+        {
+            throw new FormatException($"KVStore.Data is not valid MessagePack: {wrong.Message}", wrong);
+        }
     }
 
     private static List<SnapshotMember> MembersOf(SnapshotJson[] participants, SnapshotJson[] dynamic)

@@ -21,7 +21,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     private readonly BriefVerdict verdict = new(order, outcomes);
 
     /// <summary>Whether there is nothing to simulate: no node is outdated, or nobody should begin.</summary>
-    public bool NeedsNoRuns => plan.Steps.Count == 0 || verdict.Conflict is { Blocks: true };
+    public bool NeedsNoRuns => plan.Steps.Count == 0 || verdict.IsBlocked;
 
     public Sheet Make()
     {
@@ -29,7 +29,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         {
             Caution = NodeScripts.Caution,
         };
-        if (verdict.Conflict is { Blocks: true }) return sheet;
+        if (verdict.IsBlocked) return sheet;
         sheet = sheet with { Facts = [.. Facts()] };
         if (plan.Steps.Count == 0)
             return sheet with { Summary = [.. StopText.OfRepairs(order)], Parts = [.. PartsOfLastDay()] };
@@ -88,18 +88,12 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
             yield return ("Version boundary", boundary.ToString());
         }
 
-        if (order.Versions is { } versions) yield return ("In the snapshot", Described(versions));
+        if (order.Versions is { } versions) yield return ("In the snapshot", versions.Summary);
         if (order.Playbook is ByProtocolVersion)
             yield return ("New protocol version",
                 order.ProtocolVersion?.ToString(CultureInfo.InvariantCulture) ?? Blank);
         if (plan.Steps.Count > 0) yield return ("Cancel", order.Playbook.CallOff(order));
     }
-
-    private static string Described(Format.SnapshotVersions versions) =>
-        $"protocol version {versions.Protocol?.ToString(CultureInfo.InvariantCulture) ?? "unknown"}; "
-            + (versions.Boundaries is [.., var (height, version)]
-                ? FormattableString.Invariant($"version boundary {version} at height {height}")
-                : "no version boundary");
 
     private List<SheetPart> Parts()
     {

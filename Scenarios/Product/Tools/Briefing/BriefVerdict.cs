@@ -11,11 +11,14 @@ internal sealed class BriefVerdict(BriefOrder order, IReadOnlyList<Outcome> outc
     private const string MayHalt = "Will the network halt?";
 
     private readonly Preparations checks = new(order, order.Clusters);
+    private readonly IReadOnlyList<ActivationConflict> conflicts = ActivationConflicts.Of(order);
 
-    public BoundaryConflict? Conflict { get; } = BoundaryConflict.Of(order);
+    /// <summary>Whether a conflict with the snapshot means that nobody should begin.</summary>
+    public bool IsBlocked => conflicts.Any(conflict => conflict.Blocks);
 
-    /// <summary>Any warnings, and then the answer in a paragraph of its own.</summary>
-    public string Text => Join(Sheet.ParagraphBreak, Paragraphs().Select(sentences => Join(" ", sentences)));
+    /// <summary>Any conflicts and warnings, and then the answer in a paragraph of its own.</summary>
+    public string Text => Join(Sheet.ParagraphBreak,
+        [.. conflicts.Select(conflict => conflict.Text), .. Paragraphs().Select(sentences => Join(" ", sentences))]);
 
     public HaltRisk? Risk => order.Playbook is not ByHeight ? null
         : new HaltRisk(order.ShareOfAllChunks > 0 ? order.Change : null, Planned.Halts,
@@ -55,14 +58,14 @@ internal sealed class BriefVerdict(BriefOrder order, IReadOnlyList<Outcome> outc
 
     private string[][] Paragraphs()
     {
-        if (Conflict is { Blocks: true }) return [[Conflict.Text]];
-        string conflict = Conflict?.Text ?? "", restarts = StopText.Warning(order), fatal = checks.Fatal ?? "";
+        if (IsBlocked) return [];
+        string restarts = StopText.Warning(order), fatal = checks.Fatal ?? "";
         string premise = order.Playbook is ByProtocolVersion ? ByProtocolVersion.Premise(order) : "";
         if (order.Plan.Steps.Count == 0)
-            return [[conflict], [LateNodes.MaySet, new LateNodes(order, order.Clusters).Verdict, premise]];
-        if (outcomes.Count == 0) return [[conflict, restarts], [BriefSheet.Draft, fatal, premise]];
-        if (Conflict is not null)
-            return [[conflict, "The simulation leaves that boundary out."], [restarts, Warning, fatal, premise]];
+            return [[LateNodes.MaySet, new LateNodes(order, order.Clusters).Verdict, premise]];
+        if (outcomes.Count == 0) return [[restarts], [BriefSheet.Draft, fatal, premise]];
+        if (conflicts.Count > 0)
+            return [["The simulation leaves out what the snapshot has scheduled.", restarts, Warning, fatal, premise]];
         if (premise is "") return [[restarts, Warning], [MayHalt, Simulated]];
         return [[restarts, Warning],
             [MayHalt, "That depends on the build.", premise, "If it passes that check:", Simulated]];
