@@ -138,8 +138,7 @@ internal sealed class NodeConditions(RunSpec spec)
         Notice.BeaconKeyMissing => NodeStallState.NoBeaconKey,
         Notice.ChunkCrashed => NodeStallState.CrashedOnChunk,
         Notice.Diverged => NodeStallState.Diverged,
-        Notice.UnsupportedVersion or Notice.BoundaryBlockMissing or Notice.Ending { Cause: StopCause.Outdated } =>
-            NodeStallState.Outdated,
+        Notice.UnsupportedVersion or Notice.Ending { Cause: StopCause.Outdated } => NodeStallState.Outdated,
         Notice.Ending { Cause: StopCause.Plan } => NodeStallState.StoppedByOperator,
         _ => null,
     };

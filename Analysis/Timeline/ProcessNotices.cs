@@ -38,8 +38,6 @@ internal static class ProcessNotices
             + $"{directory.Name(unreadable.From.Index)}: its image cannot decode the format",
         Notice.StoppedAtBoundary stopped => FormattableString.Invariant(
             $"stops at a version boundary: its image is too old for height {stopped.Boundary.Value}"),
-        Notice.BoundaryBlockMissing missing => FormattableString.Invariant(
-            $"crashes: its image is too old for height {missing.Boundary.Value}, which is below its oldest block"),
         Notice.Draining drain => DrainText.Of(drain.Step) + (directory.Spec.Upgrade?.Drain is null ? " (" : " (drain ")
             + FormattableString.Invariant($"at height {drain.Boundary.Value})"),
         Notice.ProcedureReached or Notice.ProcedureNote or Notice.PausePlanned =>

@@ -152,13 +152,6 @@ public abstract partial record Notice
         public override void Into(TraceDigest digest) => digest.Add(70, Boundary.Value, 0, 0);
     }
 
-    /// <summary>The process exits with an error: its software is too old for a past boundary, and its database lacks
-    /// the block before that boundary.</summary>
-    internal sealed record BoundaryBlockMissing(Height Boundary) : Notice
-    {
-        public override void Into(TraceDigest digest) => digest.Add(194, Boundary.Value, 0, 0);
-    }
-
     /// <summary>
     /// The process exits instead of executing or verifying a block, because its image is outside the block's version
     /// range. Occurs only when boundaries have a maximum version.

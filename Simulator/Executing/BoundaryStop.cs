@@ -70,10 +70,8 @@ internal sealed class BoundaryStop(StopControl? first, EngineStart start, Execut
         if (step.Control is { IsStopped: true, Boundary: { Source: StopSource.Manual, Exits: false } manual }
             && !control!.IsStopped) into.Report(new Notice.Draining(DrainStep.Stopped, manual.BeforeHeight!.Value));
         control = step.Control;
-        isLeaving |= step.Effect == StopEffect.Exit;
-        if (step.Effect != StopEffect.Fail || hasLeft) return;
-        hasLeft = true;
-        into.Report(new Notice.BoundaryBlockMissing(control.Boundary.BeforeHeight!.Value));
-        into.Exit();
+
+        // An error about a boundary tells the operator as well as a planned exit does that the image is too old.
+        isLeaving |= step.Effect is StopEffect.Exit or StopEffect.Fail;
     }
 }

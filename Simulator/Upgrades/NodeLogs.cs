@@ -66,7 +66,7 @@ internal sealed class NodeLogs(VersionPlan? plan, Installations installations, i
             case Notice.ExecutionFork:
                 logs[node].HasForkEvidence = true;
                 break;
-            case Notice.Ending { Cause: StopCause.Outdated } or Notice.BoundaryBlockMissing:
+            case Notice.Ending { Cause: StopCause.Outdated }:
                 logs[node].IsOutdated = true;
                 break;
             case Notice.Sporked:

@@ -81,7 +81,6 @@ public sealed class CasesTests
         new Notice.Diagnosed(IncidentCause.Unknown, true), new Notice.StepTaken(), new Notice.CalledOff(),
         new Notice.WaveReviewed(0, 0, true), new Notice.StoppedAtBoundary(Block.Height),
         new Notice.UnsupportedVersion(Block.View, 3), new Notice.Sporked(Block),
-        new Notice.BoundaryBlockMissing(Block.Height),
         new Notice.ConfigSet(0, new LiveValue(LiveSetting.RequiredApprovals, 0), ConfigOutcome.Applied),
         new Notice.OperatorReturned(), new Notice.ProcedureReached(0, ProcedureStage.Began),
         new Notice.ProcedureNote(0, "text"), new Notice.PausePlanned(0, Role.Execution, SimDuration.Zero),

@@ -72,7 +72,7 @@ public sealed class RootSnapshotTests
         {
             Epochs = Some.World(4, views: 2_000).Epochs,
             Protocol = spec.Protocol! with { StakingViews = 1_500 },
-            Stop = new StopCondition(new View(1_000), SimTime.FromSeconds(joinsAt + 5)),
+            Stop = new StopCondition(new View(1_000), SimTime.FromSeconds(joinsAt + 40)),
             NodeFaults =
             [
                 new NodeFault.Crash(
@@ -83,8 +83,8 @@ public sealed class RootSnapshotTests
         Assert.That(run.At<Notice.Bootstrapped>(StrategyWorld.Joiner).Single().Head.Height.Value,
             exits ? Is.GreaterThan(700) : Is.InRange(100, 600));
         Assert.That(run.At<Notice.Ending>(StrategyWorld.Joiner).Select(ending => ending.Cause),
-            Is.EqualTo(exits ? [StopCause.Failure] : Array.Empty<StopCause>()));
-        Assert.That(run.Executed(StrategyWorld.Joiner), Is.Empty);
+            Is.EqualTo(exits ? [StopCause.Outdated] : Array.Empty<StopCause>()));
+        Assert.That(run.Executed(StrategyWorld.Joiner).Any(), Is.EqualTo(exits), "only an exit gets it the release");
     }
 
     private static List<TraceEvent> Repaired(string strategy, string announcement, int freeze = 10) =>
