@@ -26,7 +26,12 @@ internal sealed class NodeGroups
     private NodeGroups(Scenario scenario, Luck? luck, List<string>? draws)
     {
         (this.scenario, isOfOneSeed) = (scenario, luck is not null);
-        selection = new(scenario.Nodes, scenario.Network.Regions, luck) { Groups = drawn, Draws = draws };
+        selection = new(scenario.Nodes, scenario.Network.Regions, luck)
+        {
+            Groups = drawn,
+            Clusters = luck is { } seed ? new(scenario, seed, drawn) : null,
+            Draws = draws,
+        };
         waiting = [.. Named(scenario).GroupBy(one => one.Group!.Text).Select(uses => DefinitionAmong([.. uses]))];
     }
 
@@ -72,20 +77,33 @@ internal sealed class NodeGroups
 
     private void DrawNext()
     {
-        WrittenChoice next = waiting.Find(one => !one.Except.Any(IsWaiting)) ?? throw waiting[0].At.Error(
-            "a group excludes itself, directly or through another; remove one name from 'except'");
+        WrittenChoice next = waiting.Find(one => !AwaitsGroup(one)) ?? throw Circular();
         string name = next.Group!.Text;
         Pick pick = selection.Ranked(next with { Group = null }, $"choice of nodes: group {name}");
         HashSet<int> avoided = isOfOneSeed ? [.. RivalsOf(name).Where(IsKnown).SelectMany(MembersOf)] : [];
-        bool isRandom = !pick.IsFixed || next.Except.Any(other => selection.GroupCalled(other) is { IsRandom: true });
+        bool isRandom = !pick.IsFixed || next.Cluster is not null
+            || next.Except.Any(other => selection.GroupCalled(other) is { IsRandom: true });
         drawn.Add(new NodeGroup(name, pick with { Ranked = [.. pick.Ranked.OrderBy(avoided.Contains)] }, isRandom));
         waiting.Remove(next);
     }
 
     private bool IsWaiting(YamlScalar name) => waiting.Exists(one => Nearest.IsSame(one.Group!.Text, name.Text));
 
+    /// <summary>Whether a selector's candidates depend on a group that is not drawn yet.</summary>
+    private bool AwaitsGroup(WrittenChoice choice) => choice.Except.Any(IsWaiting) || AwaitsMembers(choice);
+
+    /// <summary>Whether such a group decides the members of the epoch in which a selector's cluster is formed.
+    /// </summary>
+    private bool AwaitsMembers(WrittenChoice choice) => choice.Cluster is not null
+        && ClusterSelection.Deciding(ClusterSelection.EpochOf(choice, scenario), scenario)
+            .Any(entry => entry.Of.Except.Append(entry.Of.Group).OfType<YamlScalar>().Any(IsWaiting));
+
+    private ScenarioException Circular() => waiting.Find(AwaitsMembers) is { } ofCluster
+        ? ClusterSelection.Circular(ofCluster)
+        : waiting[0].At.Error("a group excludes itself, directly or through another; remove one name from 'except'");
+
     private bool IsKnown(WrittenChoice choice) =>
-        (choice.Group is { } name ? !IsWaiting(name) : !choice.HasSize) && !choice.Except.Any(IsWaiting);
+        (choice.Group is { } name ? !IsWaiting(name) : !choice.HasSize) && !AwaitsGroup(choice);
 
     private int[] MembersOf(WrittenChoice choice) => selection.Of(choice, "").Members.ToArray();
 

@@ -120,7 +120,9 @@ internal static class SetConfigFormat
         {
             if (change.Of?.Role is { } role && role != value.Role)
                 throw change.Of.At.Error($"only {NodesFormat.NameOf(value.Role)} nodes have "
-                    + $"'{LiveText.NameOf(value.Setting)}'; remove 'role', or give that setting an entry of its own");
+                    + $"'{LiveText.NameOf(value.Setting)}'; remove "
+                    + $"'{(change.Of.Cluster is null ? "role" : "cluster")}', or give that setting an entry of "
+                    + "its own");
         }
 
         return change;

@@ -13,6 +13,7 @@ internal static class SelectorPhrase
         string?[] parts =
         [
             Nodes(choice, taken),
+            choice.Cluster is { } cluster ? FormattableString.Invariant($"of cluster {cluster}") : null,
             choice.Operator is { } owner ? $"of operator {owner.Text}" : null,
             choice.Region is { } region ? $"in {region.Text}" : null,
             choice.Except.Count > 0 ? $"other than {Listed(choice.Except)}" : null,

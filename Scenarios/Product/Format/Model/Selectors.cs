@@ -41,7 +41,8 @@ internal static class Selectors
         scenario.Pipeline?.EmergencySealers, scenario.Outages?.Of,
     ]);
 
-    private static IEnumerable<WrittenChoice?> OfFault(WrittenFault fault) => fault switch
+    /// <summary>A fault's selectors; null stands for all nodes, or the rest.</summary>
+    public static IEnumerable<WrittenChoice?> OfFault(WrittenFault fault) => fault switch
     {
         WrittenFault.Link link => [link.From, link.To],
         WrittenFault.Partition partition => partition.Sides,

@@ -74,6 +74,7 @@ internal static class PlanRules
 
         // Rules for all runs of a scenario; warnings see one run per set.
         new Refused<PlannedRun[]>(QuestionRules.Metrics),
+        new Refused<PlannedRun[]>(ClusterRules.Unreached),
         new Refused<RunsOfVariants>(QuestionRules.PrimaryMetrics),
         new Noted<PlannedRun[]>(BoundRules.CannotFail) { Caveat = "cannot-fail" },
         new Noted<PlannedRun[]>(FaultRules.UnequalLengths) { Caveat = "unequal-lengths" },
@@ -87,6 +88,7 @@ internal static class PlanRules
         new Noted<PlannedRun>(MemberRules.NoCollections),
         new Noted<PlannedRun>(NetworkRules.Oversized),
         new Noted<PlannedRun>(FaultRules.Late),
+        new Noted<PlannedRun>(ClusterRules.OtherEpoch) { Caveat = "cluster-of-another-epoch" },
         new Noted<PlannedRun>(LiveChangeRules.Late),
         new Noted<PlannedRun>(LiveChangeRules.Limits),
         new Noted<PlannedRun>(LiveChangeRules.ThrottleInImage),

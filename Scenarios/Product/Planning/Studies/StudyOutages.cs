@@ -170,6 +170,7 @@ internal static class StudyOutages
     private static string Whom(StudyRestarts restarts)
     {
         if (restarts.Of is not ({ } choice, { } text)) return "every node";
+        if (choice.Cluster is not null) return SelectorPhrase.Of(choice);
         if (choice is not { Names: null, Region: null, Operator: null, Except: [], Group: null })
             return $"the nodes {Reading.FlowText.Of(text)}";
         string node = choice.Role is { } role ? $"{NodesFormat.NameOf(role)} node" : "node";

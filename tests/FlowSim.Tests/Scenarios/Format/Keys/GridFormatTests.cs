@@ -129,7 +129,7 @@ public sealed class GridFormatTests
     [TestCase("of: { nodes: [execution-003] },\n", "of: { nodes: [execution-004] },\n",
         "s.yaml:35:67: there is no node 'execution-004'; ")]
     [TestCase("of: { nodes: [execution-003] },\n", "of: { count: 1 },\n",
-        "s.yaml:35:57: 'count' and 'share' would select different nodes for each seed; ")]
+        "s.yaml:35:57: 'count', 'share' and 'cluster' would select different nodes for each seed; ")]
     [TestCase("case: early,", "case: erly,", "s.yaml:38:40: there is no case 'erly'; allowed: calm, early, away (did")]
     [TestCase("      - name: base", "      - name: base\n      - name: other",
         "s.yaml:19:15: a grid generates its own parameter sets; keep one set as their base")]

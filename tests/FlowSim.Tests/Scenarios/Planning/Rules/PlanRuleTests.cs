@@ -24,6 +24,8 @@ public sealed class PlanRuleTests
             "the pipeline needs 2 execution nodes"),
         ["MemberRules.Leaders"] = (World("epoch: { views: 300, target-view-time: 800ms, leaders: [nobody] }"),
             "no consensus node 'nobody'"),
+        ["ClusterRules.Unreached"] = (Fault("crash: { cluster: 2 }", "10s..20s"), "there is no cluster 2"),
+        ["ClusterRules.OtherEpoch"] = (Fault("crash: { cluster: 0 }", "270s..280s"), "epoch 1, which has cluster 1"),
         ["QuestionRules.OneSeed"] = (World("seeds: 5"), "write 'seeds: 1..5' for 5 runs"),
         ["NetworkRules.Oversized"] = (World("network: { broadcast: direct, sizes: { proposal: 6MB } }"),
             "at most 5 MiB; direct delivery ignores this"),

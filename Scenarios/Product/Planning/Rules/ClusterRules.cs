@@ -1,0 +1,57 @@
+using FlowSim.Scenarios.Format;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Checks that the clusters which selectors name exist when they are meant to.</summary>
+internal static class ClusterRules
+{
+    /// <summary>Rejects a cluster of an epoch that a run does not reach.</summary>
+    public static void Unreached(PlannedRun[] runs)
+    {
+        foreach (PlannedRun run in runs.DistinctBy(one => one.Set.Name))
+        {
+            Scenario scenario = run.EffectiveScenario;
+            foreach (WrittenChoice choice in Selectors.In(scenario).Where(one => one.Cluster is not null))
+            {
+                int last = EpochAt(run.End, run);
+                if (ClusterSelection.EpochOf(choice, scenario) <= last) continue;
+                throw choice.At.Error(Invariant($"there is no cluster {choice.Cluster}; clusters count from 0 and on ")
+                    + $"through the epochs, and the run ends in {Numbers(last, run)}");
+            }
+        }
+    }
+
+    /// <summary>Warns if a fault strikes a cluster's nodes only while they are spread over other clusters.</summary>
+    public static IEnumerable<Note> OtherEpoch(PlannedRun run) =>
+        from fault in run.EffectiveScenario.Faults
+        from choice in Selectors.OfFault(fault).OfType<WrittenChoice>()
+        where choice.Cluster is not null
+        let own = ClusterSelection.EpochOf(choice, run.EffectiveScenario)
+        let first = EpochAt(fault.During.From, run)
+        where own < first || own > EpochAt(fault.During.Until, run)
+        select new Note($"cluster of the {fault.Name}",
+            Invariant($"the {fault.Name} takes the nodes of cluster {choice.Cluster}, which exists only in epoch ")
+            + Invariant($"{own}; it is planned to begin in {Numbers(first, run)}"));
+
+    /// <summary>The planned epoch at a time, or at the run's end. A spork starts the next one early.</summary>
+    private static int EpochAt(SimTime time, PlannedRun run)
+    {
+        time = SimTime.Min(time, run.End);
+        if (run.Spec.Upgrade?.Strategy.Spork is not { } spork || time <= spork.At) return Scheduled(time);
+        SimDuration running = SimDuration.Max(SimDuration.Zero, time - spork.At - spork.Preparation);
+        ulong later = PlannedLength.ViewAt(SimTime.Zero + running, run.Set) / run.Set.Epoch.Views;
+        return Scheduled(spork.At) + 1 + (int)later;
+
+        int Scheduled(SimTime at) =>
+            int.Min((int)run.Set.Epoch.EpochOf(PlannedLength.ViewAt(at, run.Set)), run.Spec.Epochs.Count - 1);
+    }
+
+    private static string Numbers(int epoch, PlannedRun run)
+    {
+        int perEpoch = run.Spec.Pipeline!.Clusters.Count, first = epoch * perEpoch;
+        return Invariant($"epoch {epoch}, which has ") + (perEpoch == 1
+            ? Invariant($"cluster {first}")
+            : Invariant($"clusters {first} to {first + perEpoch - 1}"));
+    }
+}
