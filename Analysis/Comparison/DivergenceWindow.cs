@@ -36,6 +36,10 @@ internal sealed record DivergenceWindow(SimTime From, SimTime Until)
     /// <summary>How many of the last blocks count only as far as the memory of a run's own bug reaches.</summary>
     internal ulong BugMemory { get; init; }
 
+    /// <summary>The part of the window in which runs only wait for a spork's root. It adds no blocks, restarts or
+    /// restores, so it is no part of the period that rates refer to.</summary>
+    internal SimDuration Pause { get; init; }
+
     /// <summary>The end of observation, including the follow-up. Every run should last this long.</summary>
     internal SimTime ObservedUntil => LastEntry + FollowUp.Times(Factor);
 

@@ -37,12 +37,22 @@ internal static class RealLengths
     /// <summary>The real seconds that the plan allows a stall.</summary>
     public static double PlannedOf(Measurement run, Stall stall) => stall.Planned is { } plan
         ? plan.Rest.TotalSeconds + plan.Wait.TotalSeconds * (run.Clock?.Of(plan.Kind).Value ?? 1)
+            + CutFromPreparation(run, stall)
         : 0;
 
     /// <summary>Whether consensus nodes were offline for less than their real time. The longer back-off of their
     /// timeouts may then cause stalls that the run does not have.</summary>
     public static bool MayHideBackOff(Measurement run) => run.Clock is { } clock && HealthIndicators.Of(run).Waits
         .Any(wait => wait.Effect is WaitEffect.BacksOff && clock.Shortens(wait.Kind));
+
+    /// <summary>The real seconds that compression cut from a spork's preparation, which a budget has as simulated.
+    /// </summary>
+    private static double CutFromPreparation(Measurement run, Stall stall)
+    {
+        if (run is not { Clock: { } clock, Health: { } health } || stall.During is not { } during) return 0;
+        return health.Waits.Where(wait => wait.Kind is WaitKind.Preparation && wait.BearsOn(stall.Of, during))
+            .Select(wait => (wait.Until - wait.From).TotalSeconds * (clock.Factor - 1)).FirstOrDefault();
+    }
 
     private static (double Seconds, bool IsUnderstated) Stretched(Measurement run, Stall stall, RealClock clock)
     {

@@ -31,8 +31,8 @@ public sealed record TimeCompression(int Factor)
     /// <summary>Whether downtimes or swap delays were simulated shorter than they are.</summary>
     public bool ShortensDowntimes { get; init; }
 
-    /// <summary>Whether the delay of late operators, or a node's time offline, was simulated shorter than it is.
-    /// </summary>
+    /// <summary>Whether the delay of late operators, a node's time offline or a spork's preparation was simulated
+    /// shorter than it is.</summary>
     internal bool ShortensLateness { get; init; }
 
     /// <summary>The real median downtime, if only downtimes were shortened; null if it is not declared.</summary>
@@ -59,6 +59,7 @@ public sealed record TimeCompression(int Factor)
         {
             From = Rounded(RealTime(result.Window.From)),
             Until = Rounded(RealTime(result.Window.Until)),
+            Pause = result.Window.Pause.Times(Factor),
             Factor = Factor,
         },
         Arms = [.. result.Arms.Select(InRealTime)],

@@ -19,6 +19,7 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
     {
         List<OperatorWait> waits =
         [
+            .. Preparation(),
             .. TooFew(StalledStage.Finalization, Role.Consensus, node => node.Weight, total => 2 * total / 3 + 1),
             .. TooFew(StalledStage.Execution, Role.Execution, _ => 1, _ => 1),
             // A seal needs two receipts.
@@ -37,6 +38,15 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
 
         bool IsCounted(Disruption one) => one.Obstacle.Cause.Has(CauseTrait.LacksNodes)
             && waits.Exists(wait => wait.Of == one.Of && wait.During.Overlaps(one.During));
+    }
+
+    /// <summary>The wait for a planned spork's root, which holds up every stage.</summary>
+    private IEnumerable<OperatorWait> Preparation()
+    {
+        if (spec.Upgrade?.Strategy.Spork is not { Preparation.Nanoseconds: > 0 } spork || end <= spork.At) yield break;
+        SimTime ready = SimTime.Min(end, spork.At + spork.Preparation);
+        foreach (StalledStage stage in (StalledStage[])[StalledStage.Finalization, StalledStage.Collection])
+            yield return new OperatorWait(stage, WaitKind.Preparation, WaitEffect.Blocks, spork.At, ready);
     }
 
     /// <summary>Whether execution stalled just as long as a cluster was down, so that it lacked a collection. Another

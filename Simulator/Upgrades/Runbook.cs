@@ -21,9 +21,8 @@ internal sealed record Runbook(int Release)
     /// 2025-05-23.</summary>
     public SimDuration FixAfter { get; init; } = SimDuration.FromSeconds(7_200);
 
-    /// <summary>Time from the decision to spork until the new root. The default is the duration of mainnet's spork of
-    /// 2023-11-08.</summary>
-    public SimDuration SporkAfter { get; init; } = SimDuration.FromSeconds(9_000);
+    /// <summary>Time from the decision to spork until the new root.</summary>
+    public SimDuration SporkAfter { get; init; } = SporkPlan.UsualPreparation;
 
     /// <summary>Whether operators first try <see cref="RunbookStep.EmergencySeal"/> on refusing verifiers. That
     /// diagnosis means that no execution node ran a wrong version, and that no fork was found.</summary>

@@ -308,4 +308,8 @@ internal sealed record SporkUpgrade(SporkPlan Plan) : Strategy
 /// <param name="At">When all processes are stopped.</param>
 /// <param name="Preparation">Time from the stop until the root is available. Each operator then adds a swap
 /// delay.</param>
-internal sealed record SporkPlan(int Image, SimTime At, SimDuration Preparation);
+internal sealed record SporkPlan(int Image, SimTime At, SimDuration Preparation)
+{
+    /// <summary>The duration of mainnet's spork of 2023-11-08.</summary>
+    public static readonly SimDuration UsualPreparation = SimDuration.FromSeconds(9_000);
+}

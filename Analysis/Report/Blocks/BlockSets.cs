@@ -89,6 +89,7 @@ internal sealed class BlockSets(ScenarioResult result)
         {
             "hcu" => "height-coordinated upgrade",
             "rolling" => "node by node",
+            "spork" => "all nodes stop, and restart from a new root",
             "protocol-version" => "the new image has both the old and the new rules",
             _ => null,
         };

@@ -21,6 +21,9 @@ internal static class OldPlanning
     /// <summary>Pasted flags that are no timing parameters had no effect.</summary>
     public static bool IgnoresRoleFlags => Release < new Version(0, 5, 0);
 
+    /// <summary>In a scenario with <c>compressed</c>, a spork's preparation stood for its simulated length.</summary>
+    public static bool PreparesSporksInRealTime => Release < new Version(0, 13, 0);
+
     /// <summary>Studies must be planned again from their files.</summary>
     public static bool StoredNoPlans => Release < new Version(0, 5, 0);
 

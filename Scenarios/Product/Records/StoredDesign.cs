@@ -66,11 +66,15 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public ulong BugMemory { get; init; }
 
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public long Pause { get; init; }
+
         public static Period Of(DivergenceWindow window) =>
             new(window.From.Nanoseconds, window.Until.Nanoseconds, window.LastHeight)
             {
                 Overtime = window.Overtime is { } longer ? Of(longer) : null,
                 BugMemory = window.BugMemory,
+                Pause = window.Pause.Nanoseconds,
             };
 
         public DivergenceWindow Read() => new(new SimTime(From), new SimTime(Until))
@@ -78,6 +82,7 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
             LastHeight = LastHeight,
             Overtime = Overtime?.Read(),
             BugMemory = BugMemory,
+            Pause = new SimDuration(Pause),
         };
     }
 

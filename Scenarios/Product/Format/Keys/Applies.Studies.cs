@@ -12,6 +12,9 @@ internal static partial class Applies
         "hcu is not among the 'strategies'", "add it",
         (study, _) => study.Strategies.Contains(StrategySetup.Hcu));
 
+    public static RunCondition UnderSpork => InStudy("the strategy is spork",
+        "spork is not among the 'strategies'", "add it", (study, _) => study.HasSpork);
+
     public static RunCondition UnderProtocolVersion => InStudy("the study has protocol-version or when-ready",
         "neither protocol-version nor when-ready is among the 'strategies'", "add one",
         (study, _) => study.Strategies.Intersect([StrategySetup.ProtocolVersion, StrategySetup.WhenReady]).Any());

@@ -26,10 +26,16 @@ internal static class DivergenceWindowFormat
         Scalars.Whole(0, 1_000_000_000_000), "Written by 'flowsim plan --expand'. This many of the last blocks count "
             + "only as far as the 'memory' of a set's own bug reaches.", "0");
 
+    private static readonly Field<SimDuration> Pause = new("pause", Applies.Always,
+        Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
+        "Written by 'flowsim plan --expand'. This much of the period only waits for a spork's root, so reports leave "
+            + "it out of the time observed.", "0s");
+
     public static readonly Field<DivergenceWindow> Key = new("divergence-window", Applies.Always,
         new EitherShape<DivergenceWindow>(WindowFormat.Shape.Expected,
             new MappedShape<Window, DivergenceWindow>(WindowFormat.Shape, OfTimes), null,
-            new Section<DivergenceWindow>("a window of blocks", [During, LastHeight, Overtime, BugMemory], Build)),
+            new Section<DivergenceWindow>("a window of blocks", [During, LastHeight, Overtime, BugMemory, Pause],
+                Build)),
         $"The period in which divergence is counted, such as 0s..10m. Restarts and restores in its last {FollowUp} "
             + "are not counted, unless it has a 'last-height', which an 'upgrade-study' derives. Default: around the "
             + "planned steps of the upgrade, whatever the duration.");
@@ -41,7 +47,8 @@ internal static class DivergenceWindowFormat
         if (window.LastHeight is not { } last) return during;
         return Yaml.Mapping((During.Key, during), (LastHeight.Key, last),
             (Overtime.Key, window.Overtime is { } longer ? Written(longer) : null),
-            (BugMemory.Key, window.BugMemory > 0 ? window.BugMemory : null));
+            (BugMemory.Key, window.BugMemory > 0 ? window.BugMemory : null),
+            (Pause.Key, window.Pause > SimDuration.Zero ? window.Pause : null));
     }
 
     private static DivergenceWindow Build(Values at)
@@ -50,11 +57,14 @@ internal static class DivergenceWindowFormat
         {
             Overtime = at.Has(Overtime) ? at.Get(Overtime) : null,
             BugMemory = (ulong)at.Or(BugMemory, 0),
+            Pause = at.Or(Pause, SimDuration.Zero),
         };
         if (window.Overtime?.Until < window.Until || window.Overtime?.LastHeight < window.LastHeight)
             throw at.Error("'overtime' ends before the window does; lengthen it, or remove it", Overtime);
         if (window.BugMemory >= window.LastHeight)
             throw at.Error("'bug-memory' must be less than 'last-height'", BugMemory);
+        if (window.Pause > window.Until - window.From)
+            throw at.Error("'pause' is longer than 'during'; shorten it, or remove it", Pause);
         return window;
     }
 

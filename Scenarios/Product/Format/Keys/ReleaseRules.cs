@@ -21,9 +21,10 @@ internal static class ReleaseRules
     /// <summary>Checks that every strategy can roll out the study's consensus rules.</summary>
     /// <exception cref="ScenarioException">The study has rules, and a strategy that cannot roll them out.</exception>
     public static WrittenStudy Checked(WrittenStudy study) => study.Change.Rules is { } rules
-        && study.Strategies.FirstOrDefault(one => one != StrategySetup.Rolling && !IsVersioned(one)) is { } other
+        && study.Strategies.Except([StrategySetup.Rolling, StrategySetup.Spork])
+            .FirstOrDefault(one => !IsVersioned(one)) is { } other
             ? throw rules.At.Error($"'{other.Name}' switches execution rules, not consensus rules; under 'strategies', "
-                + "choose from rolling, protocol-version and when-ready")
+                + "choose from rolling, protocol-version, when-ready and spork")
             : study;
 
     /// <summary>The consensus rules as YAML keys of the new image.</summary>

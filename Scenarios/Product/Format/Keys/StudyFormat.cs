@@ -19,9 +19,9 @@ internal static class StudyFormat
     private static readonly Field<IReadOnlyList<StrategySetup>> Strategies = new("strategies", Applies.Always,
         new MappedShape<IReadOnlyList<YamlScalar>, IReadOnlyList<StrategySetup>>(
             new ListShape<YamlScalar>("a list of at least one strategy", Scalars.Placed(Scalars.OneOf("a strategy",
-                [.. StrategyFormat.Kinds.Select(kind => kind.Name)])), 1, 100), (names, _) => SetupsOf(names)),
-        "The strategies to compare; each gets its own governance, images and rollout. A study cannot plan "
-            + "spork.", "[hcu, protocol-version, rolling]")
+                [.. StrategySetup.All.Select(setup => setup.Name)])), 1, 100), (names, _) => SetupsOf(names)),
+        "The strategies to compare; each gets its own governance, images and rollout. A spork stops all nodes "
+            + "at the time when the others are planned to activate.", "[hcu, protocol-version, rolling]")
     {
         Alias = "strategies",
         AppliesToOrderings = true,
@@ -161,7 +161,7 @@ internal static class StudyFormat
         [Strategies, Change, StudyRolloutFormat.Key, RestartFormat.InStudy, Restores, Joiners, Operators,
             CompressionFormat.InStudy, RareCauseFormat.Key, OldImageStops, MaxVersionFormat.InStudy, OrderingFormat.Key,
             RunbookFormat.InStudy, HaltRiskFormat.Key, RealTimeFormat.InStudy, Observe,
-            .. ProcedureFormat.Keys], Build)
+            .. ProcedureFormat.Keys, SporkFormat.InStudy], Build)
         {
             Advice = KeyHints.Empty,
             KeyAdvice = KeyHints.InStudy,
@@ -208,6 +208,7 @@ internal static class StudyFormat
             Orderings = at.Or(OrderingFormat.Key, null!),
             Observe = at.Has(Observe) ? at.Get(Observe) : null,
             Procedure = ProcedureFormat.Of(at),
+            SporkPreparation = at.Or(SporkFormat.InStudy, Upgrades.SporkPlan.UsualPreparation),
             Runbook = at.Or(RunbookFormat.InStudy, null),
             CountsCriticalChunks = HaltRiskFormat.OfStudy(at),
             IsRealAroundHeight = at.Or(RealTimeFormat.InStudy, false),
@@ -234,10 +235,7 @@ internal static class StudyFormat
         List<StrategySetup> setups = [];
         foreach (YamlScalar name in names)
         {
-            StrategySetup setup = StrategySetup.All.FirstOrDefault(one => one.Name == name.Text)
-                ?? throw name.At.Error($"a study cannot plan '{name.Text}': it has no activation height or view that "
-                    + "the other strategies could share; write it as a scenario with an 'upgrade' section, or choose "
-                    + $"from {string.Join(", ", StrategySetup.All.Select(one => one.Name))}");
+            StrategySetup setup = StrategySetup.All.First(one => one.Name == name.Text);
             if (setups.Contains(setup)) throw name.At.Error($"'{name.Text}' is listed twice; remove one");
             setups.Add(setup);
         }

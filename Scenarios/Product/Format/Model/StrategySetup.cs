@@ -53,6 +53,14 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
         Rolling.Complete(plan, change)
             .With("specified", List(Mapping(("image", "new"), ("from-height", change.Activation)))));
 
+    public static readonly StrategySetup Spork = new("spork",
+        (plan, change) => plan with { Options = SporkFormat.Written(change), New = change.Rules() })
+    {
+        StopsAtActivation = RolesFormat.All,
+        ActivatesAt = ActivationPoint.Time,
+        Needs = (RolesFormat.All, "every node restarts from the new root with the new image"),
+    };
+
     /// <summary>The strategies that a study can plan.</summary>
     public static readonly IReadOnlyList<StrategySetup> All =
     [
@@ -73,11 +81,14 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
         new("compiled-time",
             (plan, change) => plan with { New = change.Rules(("from-time", GoDuration.Format(change.Time))) })
         { ActivatesAt = ActivationPoint.Time },
-        WhenReady,
+        WhenReady, Spork,
     ];
 
-    /// <summary>Roles that must keep the old image until they stop at the activation height.</summary>
+    /// <summary>Roles that must keep the old image until they stop at the activation.</summary>
     public IReadOnlyList<Role> StopsAtActivation { get; private init; } = [];
+
+    /// <summary>Whether execution nodes get the new image before the activation, in waves or by a procedure.</summary>
+    public bool RollsOutExecution => !StopsAtActivation.Contains(Role.Execution);
 
     /// <summary>Whether the chain or the image defines an activation point for the new rules.</summary>
     public bool HasActivation { get; private init; } = true;
@@ -125,6 +136,9 @@ internal sealed record PlannedChange(
 
     /// <summary>Under <c>hcu</c>, whether verification nodes keep running until operators restart them.</summary>
     public bool SwapsVerifiers { get; init; }
+
+    /// <summary>Under <c>spork</c>, the time from the stop until the root is available.</summary>
+    public SimDuration Preparation { get; init; }
 
     /// <summary>The kind of maximum version on the <c>hcu</c> boundary.</summary>
     public VersionCap Cap { get; init; }

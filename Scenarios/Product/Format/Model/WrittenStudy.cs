@@ -50,6 +50,11 @@ internal sealed record WrittenStudy(
     /// <summary>Whether the study includes <c>hcu</c> with a maximum version.</summary>
     public bool IsCapped => Cap != VersionCap.None && Strategies.Contains(StrategySetup.Hcu);
 
+    public bool HasSpork => Strategies.Contains(StrategySetup.Spork);
+
+    /// <summary>The real time from a spork's stop until its root is available.</summary>
+    public SimDuration SporkPreparation { get; init; }
+
     public required StudyProcedure Procedure { get; init; }
 
     /// <summary>How operators recover; null if they do not.</summary>
@@ -64,7 +69,7 @@ internal sealed record WrittenStudy(
     public WrittenProcedure? OwnAtHeight => Strategies.Contains(StrategySetup.Hcu) ? Procedure.Own : null;
 
     /// <summary>The user's procedure, if it replaces the waves of another strategy.</summary>
-    public WrittenProcedure? OwnWaves => Strategies.Any(one => one != StrategySetup.Hcu) ? Procedure.Own : null;
+    public WrittenProcedure? OwnWaves => Strategies.Any(one => one.RollsOutExecution) ? Procedure.Own : null;
 
     /// <summary>Whether those restarts follow <c>verifier-restarts</c>, and not a drain or procedure.</summary>
     public bool TimesVerifiers => (Orderings?.SwapsVerifiers ?? Procedure.ByOperatorAt is not null)

@@ -82,6 +82,7 @@ internal static class OrderingExpansion
         YamlNode merged = Overrides.Study(text, set);
         RefuseOthers(merged, StudyFormat.Key);
         WrittenStudy study = StudyFormat.Key.Read(merged);
+        StudySporks.RefuseOrderings(study, text.Study!.Orderings!.At);
         if (study.Orderings?.SwapsVerifiers is null) StudyConflicts.RefuseCappedSwaps(study);
         if (study is { IsCapped: true, Orderings: { SwapsVerifiers: true } or { ForgetsBeacons: true } })
             throw study.Orderings.At.Error(

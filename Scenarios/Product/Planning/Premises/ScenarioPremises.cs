@@ -13,8 +13,8 @@ internal static class ScenarioPremises
 
     private static readonly string[] Labels =
     [
-        "release", "bug", "nodes", "operators", "hcu", "recovery", "faults", "changes", "load", "schedule", "period",
-        "network",
+        "release", "bug", "nodes", "operators", "hcu", "spork", "recovery", "faults", "changes", "load", "schedule",
+        "period", "network",
     ];
 
     /// <summary>The keys whose values the sentences give, with the label of those sentences.</summary>

@@ -16,7 +16,7 @@ internal static class StudyDetails
         [
             StudyValues.Of(sets), Schedule(first).Concat(Sharing(own)), Disks(first, sets),
             UnderHcu(first, sets).Concat(Strategies(first, sets)).Concat(Recovery(first)),
-            [Counts(first.Network, sets)], Reduction(first.Network), Clock(first),
+            StudySporks.Details(first), [Counts(first.Network, sets)], Reduction(first.Network), Clock(first),
         ];
         return paragraphs.Select(sentences => string.Join(' ', sentences)).Where(text => text.Length > 0);
     }
@@ -41,7 +41,7 @@ internal static class StudyDetails
         if (real.Period.Window.Overtime is { Until: var followed })
             yield return $"Nodes that return from an outage have until {RealSpan(followed - SimTime.Zero)} to process "
                 + "the window's blocks.";
-        else if (real.Period.LastEvent is { } last)
+        else if (schedule.Overtime > SimDuration.Zero && real.Period.LastEvent is { } last)
             yield return $"Nodes go offline until {RealSpan(last)} at the latest, and the window stays open for their "
                 + $"return until {Span(real.WindowUntil)}.";
         if (real.Study.Change.Bug is not null && real.Period.LastBugHeight is not null)
@@ -177,7 +177,7 @@ internal static class StudyDetails
         if (real.Clock.Sentence is not { } sentence) yield break;
         yield return real.Clock.Factor == 1 ? sentence
             : $"{sentence} A run covers {Span(real.WindowUntil)} in "
-                + $"{Span(StudySchedule.Seconds(real.Period.Window.Until - SimTime.Zero))}. "
+                + $"{Span(StudySchedule.Seconds(real.Observed))}. "
                 + $"{real.Clock.Downtimes(real.Variant.Real)} Replays, timelines and runs.csv show simulated time.";
     }
 }

@@ -26,6 +26,7 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
     [
         .. Release().Under("release"), .. Bug().Under("bug").DefaultIfEmpty(NoBug), .. Nodes().Under("nodes"),
         .. Habits().Concat(WaveSizes()).Concat(Rollout()).Under("operators"), .. Hcu().Under("hcu"),
+        .. StudySporks.Premises(sets).Under("spork"),
         .. OperatorPremises.Recovery(sets, one => one.Study.Runbook).Under("recovery"),
         .. OperatorPremises.Reload(sets.Where(one => MayRollBack(one.Study)), one => one.Network.Reload)
             .Under("recovery"),

@@ -35,6 +35,8 @@ internal static class WaitRules
         { Late.At: var at } => (at, "the late operators' delay", "an 'over' of under an hour"),
         { WrittenOperator.Restarts: { Plan.Lasting: not null, At: var at } } =>
             (at, "the time offline", "an 'over' and a 'for' of under an hour"),
+        { Strategy.Spork.Preparation.Nanoseconds: > 0 } when !OldPlanning.PreparesSporksInRealTime =>
+            (upgrade.WrittenStrategy.At, "the spork's preparation", "an 'over' of under an hour"),
         _ => null,
     };
 

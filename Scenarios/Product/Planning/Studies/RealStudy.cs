@@ -29,7 +29,10 @@ internal sealed record RealStudy(StudyVariant Variant, StudySchedule Simulated, 
 
     /// <summary>How long the window stays open after the rollouts' planned end; negative if it closes before.
     /// </summary>
-    public SimDuration AfterRollout => Clock.Real(Period.Window.Until - SimTime.Zero - Simulated.RolloutEnd);
+    public SimDuration AfterRollout => Clock.Real(Observed - Simulated.RolloutEnd);
 
-    public SimDuration WindowUntil => StudySchedule.Seconds(Clock.Real(Period.Window.Until - SimTime.Zero));
+    public SimDuration WindowUntil => StudySchedule.Seconds(Clock.Real(Observed));
+
+    /// <summary>The window's end in simulated time, without a spork's pause.</summary>
+    public SimDuration Observed => Period.Window.Until - SimTime.Zero - Period.Window.Pause;
 }

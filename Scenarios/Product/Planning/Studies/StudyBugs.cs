@@ -62,7 +62,7 @@ internal static class StudyBugs
     {
         (_, WrittenStudy study, StudyNetwork network) = variant;
         int nodes = network.Nodes.Count(node => node.Role == Role.Execution);
-        bool hasWaves = study.Strategies.Any(one => !one.StopsAtActivation.Contains(Role.Execution));
+        bool hasWaves = study.Strategies.Any(one => one.RollsOutExecution);
         return
         [
             hasWaves ? ("the time between two upgrades of execution nodes", variant.Waves.Length.Times(1, nodes))

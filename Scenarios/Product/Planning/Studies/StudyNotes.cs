@@ -93,7 +93,8 @@ internal static class StudyNotes
     {
         bool IsWeak(Func<WrittenStudy, bool> has, Func<WrittenStudy, bool> works) =>
             studies.Any(has) && !studies.Where(has).Any(works);
-        if (IsWeak(one => one.Rollout.Canary is not null, one => one.Strategies.Any(own => own != StrategySetup.Hcu)))
+        if (IsWeak(one => one.Rollout.Canary is not null,
+            one => !one.Strategies.Contains(StrategySetup.Hcu) || one.Strategies.Any(own => own.RollsOutExecution)))
             yield return "under hcu, execution and verification nodes change their image only at the height, so no "
                 + "'canary' executes the new rules, and none can prevent a divergence";
         if (IsWeak(one => one.Rollout.Soak > SimDuration.Zero, one => one.HasWaves))
@@ -113,7 +114,7 @@ internal static class StudyNotes
     private static IEnumerable<Note> ShortSoak(RealStudy real)
     {
         if (real.Study.Rollout is { Canary: null } or { Gate: null or { Check: Upgrades.GateCheck.OwnResult } }
-            || real.Study.Strategies.All(one => one == StrategySetup.Hcu)
+            || !real.Study.Strategies.Any(one => one.RollsOutExecution)
             || real.Study.Rollout.WaitsForCatchUp || real.Network.LoadState <= real.Waves.CanaryLead)
             yield break;
         yield return new Note("short soak", $"an execution node can need {StudyText.Span(real.Network.LoadState)} to "

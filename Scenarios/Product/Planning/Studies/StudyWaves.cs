@@ -156,7 +156,7 @@ internal sealed class StudyWaves
 
     private IEnumerable<PlannedRollout> Restarts(StrategySetup strategy, SimDuration from)
     {
-        if (own is not null && strategy != StrategySetup.Hcu) return [RolloutOf(own, strategy, from)];
+        if (own is not null && strategy.RollsOutExecution) return [RolloutOf(own, strategy, from)];
         Role[] inWaves = [.. rollout.RolesInWaves(strategy)];
         if (OneByOne is null) return inWaves.Select(role => RolloutOf(roles[role], from, Slot, rollout.Soak));
         return inWaves.Intersect(Alongside).Select(role => RolloutOf(roles[role], from, Slot, SimDuration.Zero))

@@ -67,9 +67,9 @@ public sealed class OrderingTests
 
     [Test]
     [Long]
-    public void Every_strategy_of_a_study_is_a_column()
+    public void Every_strategy_but_a_spork_is_a_column()
     {
-        string[] names = [.. StrategySetup.All.Select(one => one.Name)];
+        string[] names = [.. StrategySetup.All.Except([StrategySetup.Spork]).Select(one => one.Name)];
         Scenario scenario = ScenarioFile.Of("s.yaml",
             Text($"orderings: all, strategies: [{string.Join(", ", names)}]")).Scenarios[0];
         Assert.That(scenario.Grid!.Text.Strategies.Select(one => one.Name.Text), Is.EqualTo(names));

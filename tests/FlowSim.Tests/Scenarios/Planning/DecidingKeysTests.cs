@@ -25,6 +25,7 @@ public sealed class DecidingKeysTests
         "scenarios[]/divergence-window/during", "scenarios[]/conditions[]/chance", "scenarios[]/tags",
         "scenarios[]/sets[]/description", "scenarios[]/compressed/real-downtime", "scenarios[]/sweep-each-set",
         "scenarios[]/divergence-window/overtime/during", "scenarios[]/divergence-window/bug-memory",
+        "scenarios[]/divergence-window/pause",
     ];
 
     /// <summary>Keys that have only one value, some as long as the worlds name no other file.</summary>
@@ -66,6 +67,10 @@ public sealed class DecidingKeysTests
                 if (key is "scenarios[]/upgrade-study/rare-cause") continue;
                 // They need a program that registers a procedure; ProcedureFormatTests tries them.
                 if (key.Split('/').Any(part => part is "procedure" or "procedure-settings")) continue;
+                // It needs several clusters, which the worlds lack; ClusterSelectorTests tries it.
+                if (key.EndsWith("/cluster", StringComparison.Ordinal)) continue;
+                // No world's study has a spork; SporkStudyTests tries it.
+                if (key is "scenarios[]/upgrade-study/spork-preparation") continue;
                 // It matters only where a set writes a condition's key; OverrideTests tries that.
                 if (key is "scenarios[]/conditions[]/overrides-sets") continue;
                 // Each needs the other, so no single edit adds one; the test below tries them.

@@ -116,6 +116,7 @@ internal static class ConditionCases
             + "<procedure-settings: { (window: 5s|soak-blocks: 3) }> }",
 
         $"{HcuOrNot}<max-version: true> }}",
+        $"{Study}strategies: (hcu|spork), {Short}, <spork-preparation: 10s> }}",
         $"{Study}strategies: (hcu|protocol-version), {Short}, <old-image-stops: one-block-later>, "
             + "change: { chunks-affected: 100% }, outdated: { execution: 1 } }",
         $"{HcuOrNot}change: {{ <release: patch> }} }}",

@@ -55,7 +55,7 @@ public sealed class ClusterSelectorTests
     [Test]
     public void A_scenario_without_transactions_has_no_clusters()
     {
-        string text = "format: 2\nscenarios: [ { name: s, question: Why, profile: mainnet-2026, duration: 1m, "
+        string text = "format: 2\nscenarios: [ { name: s, question: Why, profile: mainnet-2024, duration: 1m, "
             + $"seeds: [1], nodes: {{ consensus: 4, collection: 2 }}, faults: [ {Crash("cluster: 0")} ] }} ]";
 
         Assert.That(Assert.Throws<ScenarioException>(() => Plan.Of(ScenarioFile.Of("s.yaml", text)))!.Message,

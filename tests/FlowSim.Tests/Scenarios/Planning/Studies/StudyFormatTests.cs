@@ -48,7 +48,6 @@ public sealed class StudyFormatTests
     public void Defaults_and_other_spellings_give_the_same_runs(string typed, string meant) =>
         Assert.That(Runs(typed).Select(run => run.Asked), Is.EqualTo(Runs(meant).Select(run => run.Asked)));
 
-    [TestCase("strategies: [hcu, spork]", "a study cannot plan 'spork'")]
     [TestCase("rollout: { canary: 5m }", "'5m' is not a count such as 1")]
     [TestCase("rollout: { canary: { count: 1, share: 5% } }", "mutually exclusive")]
     [TestCase("strategies: [hcu, hcu]", "'hcu' is listed twice")]

@@ -1,0 +1,67 @@
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>How a spork enters a study's plan, what it rules out, and what it assumes.</summary>
+/// <remarks>The network stands still during a spork's preparation. So all runs and their window last longer by that
+/// pause, but the window gains no blocks, and no arm gains random restarts or restores. Every arm is thus judged on as
+/// much of a running network as in a study without a spork, and meets the clients' load for the same time.</remarks>
+internal static class StudySporks
+{
+    /// <summary>Rejects the keys that cannot apply to a spork.</summary>
+    public static void RefuseConflicts(WrittenStudy study, WrittenScenario text)
+    {
+        if (!study.HasSpork) return;
+        if (study.RareCause is { At: var cause })
+            throw cause.Error("'rare-cause' predicts each node's starts on one chain, and a spork replaces the chain "
+                + "and its backups; remove the key, or move spork to a scenario of its own");
+        if (study.Rollout.Phase is not RolloutPhase.None)
+            throw study.At.Error("'phase' tests whether an epoch's transition survives the rollout, and a spork "
+                + "abandons that transition; remove 'phase', or move spork to a scenario of its own");
+        if (study is { Procedure.Own.At: var procedure, Strategies.Count: 1 })
+            throw procedure.Error("a spork restarts all nodes at once, so a procedure has nothing to upgrade; write "
+                + "'procedure: none', or add another strategy");
+        if (text.Source!.Find(DivergenceWindowFormat.Key.Key) is { } window)
+            throw window.At.Error("with a spork, the window must stay open while no blocks are made, so the study "
+                + "derives it; remove 'divergence-window', and write 'observe' under 'upgrade-study' for its end");
+    }
+
+    /// <summary>Rejects a spork in a study of orderings.</summary>
+    public static void RefuseOrderings(WrittenStudy study, Place at)
+    {
+        if (study.HasSpork)
+            throw at.Error("an ordering is one node's start before or after the activation, but a spork starts all "
+                + "nodes from a new root; remove spork from the 'strategies', or remove 'orderings'");
+    }
+
+    /// <summary>The simulated time from the stop of a study's spork to its root; zero without a spork.</summary>
+    public static SimDuration Pause(WrittenStudy study, StudyClock clock) =>
+        study.HasSpork ? clock.Simulated(study.SporkPreparation) : SimDuration.Zero;
+
+    /// <summary>The plan with its rollouts, which can only stage the image, as operators' actions. A spork takes no
+    /// rollouts.</summary>
+    public static UpgradePlan WithStaging(UpgradePlan plan) => (plan with { Rollouts = [] }).With("mistakes",
+        plan.Rollouts.Select(staging => Yaml.Mapping(("act", ActFormat.Stage), ("of", staging.Of),
+            ("at", StudyText.Of(staging.From)), ("image", staging.Image))));
+
+    public static IEnumerable<Premise> Premises(PerSet<StudyVariant> all)
+    {
+        if (all.Time(one => one.Study.HasSpork ? one.Study.SporkPreparation : null) is not { } time) yield break;
+        yield return $"All nodes stop at the activation, and the new root snapshot is ready after {time}."
+            .Wording($"{StudyFormat.Key.Key}.{SporkFormat.InStudy.Key}");
+        yield return "Every node then starts from it with the new software, and clients keep sending throughout.";
+        yield return "All runs last longer by the wait for the snapshot, which the observed period leaves out.";
+    }
+
+    /// <summary>What a reader needs beyond the <see cref="Premises"/>.</summary>
+    public static IEnumerable<string> Details(RealStudy real)
+    {
+        WrittenStudy[] sporked = [.. real.All.Where(one => one.HasSpork)];
+        if (sporked.Length == 0) yield break;
+        yield return "A spork has no waves. It starts a new epoch, and discards all backups.";
+        if (sporked.Any(one => one.Joiners is not null))
+            yield return "Nodes that are due to join in that epoch start from its root too, with the new image.";
+    }
+}
