@@ -1,0 +1,89 @@
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Analysis.Divergence;
+
+/// <summary>The version beacons that each node has indexed, inferred from its notices.</summary>
+/// <remarks>A strategy may make a node's rules depend on them.</remarks>
+internal sealed class KnownBeacons
+{
+    private readonly BeaconKnowledge knowledge;
+    private readonly SealedBeacons[] byNode;
+    private readonly Dictionary<(int Node, int Backup), SealedBeacons> backups = [];
+
+    /// <summary>The beacons that were sealed since the last spork.</summary>
+    private SealedBeacons all = new();
+
+    /// <summary>A cache of the service events sealed by the latest finalized blocks, by height.</summary>
+    private readonly (Block? Block, List<ServiceEvent> Events)[] recent = new (Block?, List<ServiceEvent>)[4];
+
+    /// <param name="run">A run with an upgrade.</param>
+    public KnownBeacons(RunSpec run)
+    {
+        knowledge = run.Upgrade!.Strategy.Knowledge;
+        byNode = new SealedBeacons[run.Nodes.Count];
+        for (int node = 0; node < byNode.Length; node++) byNode[node] = new SealedBeacons();
+    }
+
+    public SealedBeacons Of(int node) => byNode[node];
+
+    /// <summary>The beacons that a node learns from a root snapshot at a height.</summary>
+    public IReadOnlyList<SealedBeacon> ToldAt(Height head) => knowledge switch
+    {
+        BeaconKnowledge.MemoryOnly => [],
+        BeaconKnowledge.Snapshot => [.. UpTo(head, all).TakeLast(1)],
+        BeaconKnowledge.ProtocolState => UpTo(head, all),
+        _ => throw new InvalidOperationException($"no node learns {knowledge}"),
+    };
+
+    public void On(int node, Notice notice)
+    {
+        switch (notice)
+        {
+            case Notice.Finalized { Block: var block }:
+                ref (Block? Block, List<ServiceEvent> Events) last = ref recent[block.Height.Value % 4];
+                if (!ReferenceEquals(last.Block, block)) last = (block, EventsOf(block));
+                List<ServiceEvent> events = last.Events;
+                if (events.Count == 0) break;
+                byNode[node].AddLastOf(block.Height, events);
+                all.AddLastOf(block.Height, events);
+                break;
+            case Notice.Sporked:
+                all = new SealedBeacons();
+                break;
+            case Notice.Bootstrapped { Head.Height: var head }:
+                byNode[node] = Indexed(ToldAt(head));
+                break;
+            case Notice.BackedUp { Backup: var backup }:
+                backups[(node, backup)] = Indexed(byNode[node].ToList());
+                break;
+            case Notice.Restored { Backup: { } backup } when backups.Remove((node, backup), out SealedBeacons? saved):
+                byNode[node] = saved;
+                break;
+            case Notice.Restored { Head: var head }:
+                byNode[node] = Indexed(UpTo(head, byNode[node]));
+                break;
+            case Notice.Cloned { From: var from }:
+                byNode[node] = Indexed(byNode[from.Index].ToList());
+                break;
+        }
+    }
+
+    private static List<ServiceEvent> EventsOf(Block block)
+    {
+        List<ServiceEvent> events = [];
+        if (block.Payload is not Payload.Main payload) return events;
+        foreach (Seal seal in payload.Seals) events.AddRange(seal.Result.ServiceEvents);
+        return events;
+    }
+
+    private static List<SealedBeacon> UpTo(Height head, SealedBeacons beacons) =>
+        [.. beacons.ToList().Where(beacon => beacon.SealHeight <= head)];
+
+    private static SealedBeacons Indexed(IEnumerable<SealedBeacon> beacons)
+    {
+        SealedBeacons indexed = new();
+        foreach (SealedBeacon beacon in beacons) indexed.Add(beacon);
+        return indexed;
+    }
+}
