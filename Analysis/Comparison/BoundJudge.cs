@@ -141,6 +141,7 @@ internal sealed record BoundJudge(bool IsExpectation)
     {
         if (run is null) return new BoundValue(null, UnknownCause.Violation);
         MetricDefinition metric = bound.Limit.Metric;
+        if (run.Biased.Unmeasured.Contains(metric.Name)) return new BoundValue(null, UnknownCause.Compression);
         if (bound.Limit.IsMissedBySchedule(run)) return new BoundValue(1);
         if (Read(bound, run) is not { } value) return Unmeasured(metric, run);
         if (RateMetrics.Has(metric.Name) && run.Counts?.GetValueOrDefault(metric.Name).Total is 0)
@@ -205,8 +206,8 @@ internal sealed record BoundJudge(bool IsExpectation)
         if (run.ForkedSince is not null) return UnknownCause.Fork;
         if (Harm.EndsHalted(run) || CensoredValues.IsHalted(run)) return UnknownCause.Halt;
         if (Recovery.NeverEnds(metric.Name, run)) return UnknownCause.NeverSettles;
-        bool isStall = metric == WindowMetrics.Paused || metric == WindowMetrics.FinalizationStall;
-        return isStall && run.Clock is not null ? UnknownCause.Compression : null;
+        bool isStall = metric == WindowMetrics.FinalizationStall && run.Clock is not null;
+        return isStall || run.IsBiased(metric.Name) ? UnknownCause.Compression : null;
     }
 
     private static bool CountsEvents(MetricDefinition metric) => metric.Unfinished == Unfinished.Nothing

@@ -16,9 +16,11 @@ internal sealed class PeriodChoice(JudgedStudy whole)
     private readonly Criteria criteria = whole.Criteria;
     private readonly Measurement[] disturbed = [.. whole.Runs.Where(run => run.IsDisturbed)];
 
-    /// <summary>The primary latencies that are judged by period.</summary>
+    /// <summary>The primary latencies that are judged by period. One whose disturbance time compression hides is not,
+    /// as the time after it alone could make different sets look equal.</summary>
     public string[] Divided => field ??= disturbed is [] ? []
-        : [.. whole.Deciding.Select(one => one.Metric.Name).Where(criteria.RanksByPeriod)];
+        : [.. whole.Deciding.Select(one => one.Metric.Name).Where(criteria.RanksByPeriod)
+            .Where(latency => !disturbed.Any(run => run.IsBiased(latency)))];
 
     /// <summary>The periods that rank the sets: after, a shared during, and those that the scenario names.</summary>
     public MetricDefinition[] Ranking()

@@ -137,6 +137,9 @@ internal sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<Measur
 
     public MeasureImpact? Of(string name) => Measures.FirstOrDefault(one => one.Name == name);
 
+    internal RolloutImpact WithoutPeaks() =>
+        this with { Measures = [.. Measures.Select(measure => measure with { Peak = null })] };
+
     internal static string NameOf(ChangeMeasure measure) => measure switch
     {
         ChangeMeasure.TransactionFinality => TransactionFinality,

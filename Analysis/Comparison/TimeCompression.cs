@@ -41,10 +41,16 @@ public sealed record TimeCompression(int Factor)
     /// <summary>Whether the factor exceeds the study's limit for compression, so that any rate may be biased.</summary>
     public bool ExceedsRule { get; init; }
 
-    /// <summary>The parts of the result that reports omit, because they say nothing about real time.</summary>
-    public IReadOnlyList<TimedFigure> Withheld => ShortensDowntimes || ShortensLateness ? [TimedFigure.Stalls] : [];
+    /// <summary>Whether any wait for operators was simulated shorter than it is.</summary>
+    internal bool ShortensWaits => ShortensDowntimes || ShortensLateness;
 
-    /// <summary>The parts of the result that reports show as simulated, and mark as possibly biased.</summary>
+    /// <summary>Whether stored runs open with the biased values that their reports had.</summary>
+    internal bool KeepsBiasedValues { get; init; }
+
+    /// <summary>The parts of the result that reports omit, because they say nothing about real time.</summary>
+    public IReadOnlyList<TimedFigure> Withheld => ShortensWaits ? [TimedFigure.Stalls] : [];
+
+    /// <summary>The parts of the result that reports show as they were observed, although they may be biased.</summary>
     public IReadOnlyList<TimedFigure> Marked => [.. Enum.GetValues<TimedFigure>().Except(Withheld)];
 
     /// <summary>The real time that a simulated one stands for on the operators' schedule.</summary>
@@ -79,7 +85,8 @@ public sealed record TimeCompression(int Factor)
             Halts = [.. arm.Halts.Select(halt => halt with { Since = ClockOf(halt.Seed).Real(halt.Since) })],
             LastEnd = RealTime(arm.LastEnd),
             EndedEarlyAt = RealTime(arm.EndedEarlyAt),
-            Stalls = Withheld.Contains(TimedFigure.Stalls) ? [] : arm.Stalls,
+            Stalls = ShortensWaits ? [] : arm.Stalls,
+            Impact = KeepsBiasedValues ? arm.Impact : arm.Impact?.WithoutPeaks(),
         };
 
         RunClock ClockOf(ulong seed) => clocks[seed].FirstOrDefault() ?? new RunClock(Factor, []);

@@ -74,8 +74,11 @@ internal sealed record RunPeriods(
     /// <summary>A metric by period; null if the run lacks the period, or the metric's whole-run value.</summary>
     public Bounded? Find(string metric, Measurement run)
     {
-        Bounded? undisturbed = metric is RecoveryLength ? 0 : run.Find(metric.Split(Separator)[0]);
-        if (undisturbed is null || run.Values.Count == 0) return null;
+        if (run.Values.Count == 0 || run.Biased.Unmeasured.Contains(metric)) return null;
+        string plain = metric.Split(Separator)[0];
+        Bounded? undisturbed = metric is RecoveryLength ? 0 : run.Find(plain);
+        // Time compression removes a whole-run value, but leaves its periods without operator actions.
+        if (undisturbed is null && !run.Biased.Unmeasured.Contains(plain)) return null;
         if (!IsDisturbed) return undisturbed;
         foreach (MetricValue value in Values)
         {

@@ -9,7 +9,6 @@ internal static class KeyLegend
         ("≤", "≤ Upper bound: the runs ended before the value settled."),
         (DivergenceRows.ZeroMark, DivergenceRows.ZeroNote),
         (BlockSets.NotInFlowGo, $"{BlockSets.NotInFlowGo} Not in flow-go."),
-        (CompressionText.Mark, $"{CompressionText.Mark} Time compression may bias this."),
         ("until halt", "until halt: the value covers only the time before the chain halted."),
         ("never:", "never: the percentile falls on a refused or lost transaction. The share is of that period."),
         ("inconclusive", "inconclusive: the runs show neither a difference nor equivalence."),

@@ -15,8 +15,7 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
         Chart(first, RiskOutcome.Halt), text.Strategies.Length > 1 ? Totals() : null,
         Chart(first, RiskOutcome.IncorrectSeal));
 
-    private string NameOf(RiskOutcome outcome) =>
-        outcome == RiskOutcome.Halt ? "a halt" : $"an incorrect seal{text.SealMark}";
+    private static string NameOf(RiskOutcome outcome) => outcome == RiskOutcome.Halt ? "a halt" : "an incorrect seal";
 
     /// <summary>
     /// Charts an outcome's risk by stratum. Small estimates get their own axis, as bounds may be far larger.
@@ -27,7 +26,7 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
         StratumRisk[] parts = result.Screening!.Strata.Count > 1 ? text.Parts(strategy, outcome) : [];
         StratumRisk[] small = [.. parts.Where(part => part.Events > 0 && 10 * part.Risk.High < total.Risk.High)];
         StratumRisk[][] facets = [small, [.. parts.Except(small), total]];
-        string name = outcome == RiskOutcome.Halt ? "Halts" : $"Incorrect seals{text.SealMark}";
+        string name = outcome == RiskOutcome.Halt ? "Halts" : "Incorrect seals";
         return new Intervals(name,
             $"{strategy}: {name.ToLowerInvariant()} by nodes predicted lost, 95% CI", [Series.OfBaseCase("risk")],
             [.. facets.Where(risks => risks.Length > 0).Select(risks => FacetOf("", risks,

@@ -33,7 +33,8 @@ internal static class BoundText
             return bound.Check.Runs.All(run => run.Found.Value == 0) ? "0 in both sets" : "a rise from 0";
         if (bound.Value is not { } value || bound is { Than: not null, Censoring: Bound.InPart }) return null;
         if (bound is { Than: not null, Cause: UnknownCause.LostTransactions }) return null;
-        return bound.IsOfEveryRun ? OfWorstRun(bound, new Bounded(value, bound.Censoring)) : OfStatistic(bound);
+        return (bound.IsOfEveryRun ? OfWorstRun(bound, new Bounded(value, bound.Censoring)) : OfStatistic(bound))
+            + Unseen(bound);
     }
 
     /// <summary>Why a verdict is unknown; null for another verdict.</summary>
@@ -61,7 +62,7 @@ internal static class BoundText
         UnknownCause.Halt => "a halt hid the value",
         UnknownCause.UnfinishedRollout => "the rollout was unfinished",
         UnknownCause.UnjudgedSchedule => "too few undisturbed views to judge the schedule",
-        UnknownCause.Compression => "time compression may hide stalls",
+        UnknownCause.Compression => "time compression hides the value",
         UnknownCause.NotMeasured => "not measured",
         UnknownCause.ZeroReference => "the reference's value is 0",
         UnknownCause.NeverSettles => NeverSettles,
@@ -98,7 +99,7 @@ internal static class BoundText
         UnknownCause.Halt => "remove the cause of the halt, or run until it ends",
         UnknownCause.UnfinishedRollout => "lengthen the runs, until the rollout is over",
         UnknownCause.UnjudgedSchedule => "run for 100 views after the last change or fault, and any catching up",
-        UnknownCause.Compression => "write 'time-compression: 1'",
+        UnknownCause.Compression => CompressionText.Remedy,
         UnknownCause.NotMeasured => "lengthen the runs, until they include what the metric measures",
         UnknownCause.ZeroReference => "write the bound in the metric's unit instead of a percentage",
         UnknownCause.NeverSettles =>
@@ -122,6 +123,12 @@ internal static class BoundText
             decimals++;
         return decimals;
     }
+
+    /// <summary>Names the symptom that a bound on <c>symptoms</c> cannot count; empty for none.</summary>
+    private static string Unseen(BoundResult bound) => bound.Check.Bound.Limit.IsOnSymptoms()
+        && bound.Check.Runs.Any(check => check.Run is { } run && CompressionBias.HidesTransactions(run))
+            ? "; time compression hides late, refused and lost transactions"
+            : "";
 
     private static string OfWorstRun(BoundResult bound, Bounded worst)
     {

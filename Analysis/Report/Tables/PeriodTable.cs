@@ -11,13 +11,11 @@ internal static class PeriodTable
     public static SummaryTable[] Of(ScenarioResult result, SamplePeriods[] samples)
     {
         if (LatencySubject.OfImpact(result) is not [_, ..] latencies) return [];
-        string[] notes = result.TimeCompression is null ? []
-            : ["Time is compressed, so the latency during the change is not that of the real schedule."];
         return
         [
             new SummaryTable("Latency by period, median over runs",
                 ["", .. Enum.GetValues<Period>().Select(PeriodMetrics.NameOf)],
-                [.. latencies.SelectMany(_ => samples, (latency, sample) => Row(result, latency, sample))], notes),
+                [.. latencies.SelectMany(_ => samples, (latency, sample) => Row(result, latency, sample))], []),
         ];
     }
 

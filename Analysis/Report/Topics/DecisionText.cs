@@ -68,14 +68,11 @@ internal static class DecisionText
 
     private static bool IsAbout(Decision decision, string set) => decision.Leader == set || decision.Reference == set;
 
-    public static string NotMeasured(ScenarioResult result, string metric) =>
-        ScheduleDrift.Has(metric) && LacksSchedule(result)
-            ? $"no run measured {metric}, as {BoundText.NoSchedule}; {Another}"
-            : NotMeasured(metric);
-
-    public static string NotMeasured(string metric)
+    public static string NotMeasured(ScenarioResult result, string metric)
     {
         string lead = $"no run measured {metric}";
+        if (CompressionText.Removes(result, metric)) return $"{lead}, as time is compressed; {CompressionText.Remedy}";
+        if (ScheduleDrift.Has(metric) && LacksSchedule(result)) return $"{lead}, as {BoundText.NoSchedule}; {Another}";
         if (RateMetrics.Find(metric) is { IsOfExposed: false })
             return $"{lead}, as no node of its role had such a start; {Another}";
         return $"{lead}; lengthen the runs, or "

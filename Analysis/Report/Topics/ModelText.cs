@@ -16,8 +16,8 @@ internal static class ModelText
         bool isOfConsensus = result.Samples.Count > 0
             && result.Samples.All(sample => sample.Runs.All(run => run.FinalizedBlocks is not null));
         bool isIdle = result.Samples.Count > 0 && result.Samples.All(sample => sample.Runs.All(run =>
-            run is { FinalizedBlocks: null, Health.UnsealedShare: null } && Symptoms.AreStored(run)
-            && !LossText.HasLoss(run)));
+            run is { FinalizedBlocks: null, Health.UnsealedShare: null }
+            && Symptoms.CanShow(run, SymptomKind.UnsealedTransactions) && !LossText.HasLoss(run)));
 
         // The other kinds of study name the period above their Results.
         FaultPeriod[] periods = result.Kind is not (StudyKind.Sensitivity or StudyKind.Robustness) ? []
@@ -46,7 +46,7 @@ internal static class ModelText
                     : "Epochs switch without a DKG, and so cannot fail; 'protocol' simulates it."),
                 ("load", isIdle ? "No transaction was measured, so the outcomes cover only blocks." : null),
                 ("period", periods is [] ? null : $"Latencies hold only for runs of {PeriodText.Length(periods)}."),
-                ("time", result.TimeCompression is { } time ? Prose.Say($"Time is compressed {time.Factor}x.") : null),
+                ("time", CompressionText.Assumption(result)),
             ],
             Notes = PeriodText.Notes(result, result.Estimates.Select(estimate => estimate.Metric)),
         };
@@ -59,5 +59,6 @@ internal static class ModelText
 
     private static bool IsBiased(ScenarioResult result) => result.TimeCompression is { } compression
         && (compression.ExceedsRule || (result.Divergence is { } rates && AnswerSubjects.HasOnlyImpact(rates))
-            || result.PrimaryMetrics.Any(metric => Qualification.IsBiased(compression, MetricCatalogue.Named(metric))));
+            || result.PrimaryMetrics.Any(metric => !CompressionText.Removes(result, metric)
+                && Qualification.IsBiased(compression, MetricCatalogue.Named(metric))));
 }

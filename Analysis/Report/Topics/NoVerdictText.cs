@@ -93,7 +93,7 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
         MistimedRejoins => ("the rate per rejoin ranks no rolling upgrade", $"{Another}, such as 'halted'"),
         NoMetric => ("no deciding metric can compare the sets", Another),
         NoCases => ($"{Named} has no start that the metric counts", $"give every set such starts, or {Another}"),
-        Compressed => (CompressionText.Hidden(result, Change.Metric)!, "write 'time-compression: 1'"),
+        Compressed => (CompressionText.Hidden(result, Change.Metric)!, CompressionText.Remedy),
         CutWindow => ("some runs ended before the window did", $"write {NeededDuration.Of(result)}"),
         Halts => ("some runs halted or ended first",
             "remove the cause of the halts" + (Change.IsOfWindow ? ", or write 'decides: [halted]'" : "")),

@@ -86,8 +86,6 @@ internal sealed class OrderingRiskText(RareCauseResult result)
     public static Prose Ends(StratumRisk total) =>
         total.Events == 0 ? Say($"0 to {FigureOf(total).UpperEnd}") : FigureOf(total).Ends(UnitAt.Both)!;
 
-    public string SealMark => CompressionText.MarkOf(result.Samples[0].Result, TimedFigure.IncorrectSeals);
-
     private Prose Answer()
     {
         if (Strategies.Length == 0) return "No screened run has a result.";
@@ -110,14 +108,14 @@ internal sealed class OrderingRiskText(RareCauseResult result)
     {
         if (Total(strategy, RiskOutcome.IncorrectSeal) is not { Events: > 0 } total) return null;
         Prose size = IsOnlyBounded(total) ? Ends(total) : WithInterval(total);
-        return $"Under {strategy}, the risk of an incorrect seal{SealMark} is {size}.";
+        return $"Under {strategy}, the risk of an incorrect seal is {size}.";
     }
 
     /// <summary>How much of each total was observed, and how much the other strata may hide.</summary>
     private IEnumerable<Prose> Strata(string strategy)
     {
         foreach ((RiskOutcome outcome, string name) in (ValueTuple<RiskOutcome, string>[])
-            [(RiskOutcome.Halt, "a halt"), (RiskOutcome.IncorrectSeal, $"an incorrect seal{SealMark}")])
+            [(RiskOutcome.Halt, "a halt"), (RiskOutcome.IncorrectSeal, "an incorrect seal")])
         {
             // Without any event, the total is already stated as an upper bound.
             if (Total(strategy, outcome) is not { Events: > 0 } total) continue;
@@ -137,7 +135,7 @@ internal sealed class OrderingRiskText(RareCauseResult result)
     {
         RiskOutcome[] outcomes = [RiskOutcome.Halt, RiskOutcome.IncorrectSeal];
         return new SummaryTable($"{strategy}: runs with the outcome, and contribution to the risk per upgrade (95% CI)",
-            ["predicted lost", "upgrades", "halted", $"incorrect seal{SealMark}"],
+            ["predicted lost", "upgrades", "halted", "incorrect seal"],
             [
                 .. screening.Strata.Where(_ => screening.Strata.Count > 1).Select(stratum => (Prose[])
                 [
@@ -156,7 +154,7 @@ internal sealed class OrderingRiskText(RareCauseResult result)
     }
 
     private SummaryTable Totals() => new("Total risk per upgrade (95% CI)",
-        ["", "halted", $"incorrect seal{SealMark}"],
+        ["", "halted", "incorrect seal"],
         [
             .. Strategies.Select(strategy => (Prose[])[RareCauseClaims.Qualified(result, strategy),
                 TotalCell(Total(strategy, RiskOutcome.Halt)), TotalCell(Total(strategy, RiskOutcome.IncorrectSeal))]),

@@ -40,7 +40,6 @@ internal static class RareCauseClaims
             Key = result.Risks.Count == 0 ? null : Key(result, strategies),
             Tables = [.. Enum.GetValues<Stratum>().Where(stratum => result.Risks.Any(risk => risk.Stratum == stratum))
                 .Select(stratum => Table(result, stratum, strategies))],
-            Caveats = first.Compression is { } time ? [("time", CompressionText.Notes(time).First())] : [],
             Drawbacks = [.. Drawbacks(first)],
             Notes = [.. Notes(result), .. first.OtherAssumptions],
         };
@@ -160,16 +159,12 @@ internal static class RareCauseClaims
     {
         bool isWith = stratum == Stratum.WithCause;
         double per = Per(result, stratum);
-        DivergenceResult sample = result.Samples[0].Result;
-        string ofCause = (result.Role, result.Event) is (Role.Verification, CaseKind.Restore) && isWith
-            ? CompressionText.MarkOf(sample, TimedFigure.VerifierRestores)
-            : "";
         (RiskOutcome Outcome, string Label)[] rows =
         [
-            (RiskOutcome.Divergence, "any divergence" + ofCause),
-            .. isWith ? [(RiskOutcome.AttributedDivergence, $"from the {Strings.NameOf(result.Event)}{ofCause}")]
+            (RiskOutcome.Divergence, "any divergence"),
+            .. isWith ? [(RiskOutcome.AttributedDivergence, $"from the {Strings.NameOf(result.Event)}")]
                 : ((RiskOutcome, string)[])[],
-            (RiskOutcome.IncorrectSeal, "incorrect seal" + CompressionText.MarkOf(sample, TimedFigure.IncorrectSeals)),
+            (RiskOutcome.IncorrectSeal, "incorrect seal"),
             (RiskOutcome.Halt, "halted"),
         ];
         return new SummaryTable(
@@ -215,7 +210,5 @@ internal static class RareCauseClaims
 
         if (result.Samples.Any(sample => sample.Stratum is null))
             yield return "Seeds that were not screened count in no risk.";
-        if (result.Samples[0].Result.Compression is { } compression)
-            yield return CompressionText.Notes(compression).First();
     }
 }

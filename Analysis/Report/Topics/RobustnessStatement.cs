@@ -39,8 +39,7 @@ internal static class RobustnessStatement
         return claims with
         {
             Conclusion = result.Unchanged.NoSetDiffers && robustness.Unbeaten.Count > 0 ? null
-                : UnchangedText.Untested(result) ?? Answer(marked.Robustness!, marked.Decision, result.Seeds,
-                    robustness.Unbeaten.All(result.MayBeBest)),
+                : UnchangedText.Untested(result) ?? Answer(marked, robustness.Unbeaten.All(result.MayBeBest)),
             Favoured = robustness.Robust,
             Provisos = [DecisionText.DefaultMetric(result)],
             Details = losers.Select(set => Say($"{set} {CountLosses(robustness, set, hasValues: false)}.")),
@@ -49,8 +48,10 @@ internal static class RobustnessStatement
     }
 
     /// <summary>The report's conclusion.</summary>
-    public static Prose Answer(RobustnessResult robustness, Decision? decision, int seeds, bool mayBeBest = true)
+    private static Prose Answer(ScenarioResult result, bool mayBeBest)
     {
+        (RobustnessResult robustness, Decision? decision, int seeds) =
+            (result.Robustness!, result.Decision, result.Seeds);
         string cases = $"{robustness.DistinctCases.ToString(CultureInfo.InvariantCulture)} combinations of condition "
             + "and model variant";
         if (robustness.Unbeaten.Count == 0)
@@ -64,7 +65,7 @@ internal static class RobustnessStatement
 
         if (decision is null) return Worst(robustness);
         if (decision.Leader is null) return "No verdict: no set is shown to meet the limits with the assumed model.";
-        if (decision.Unmeasured is [var metric, ..]) return $"No verdict: {DecisionText.NotMeasured(metric)}.";
+        if (decision.Unmeasured is [var metric, ..]) return $"No verdict: {DecisionText.NotMeasured(result, metric)}.";
         if (seeds < decision.FewestSeeds)
         {
             return $"No verdict: {Count(seeds, "seed")} cannot show that one set beats another; use at least "

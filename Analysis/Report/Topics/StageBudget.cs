@@ -116,8 +116,6 @@ internal sealed class StageBudget
     public IEnumerable<string> Notes(int shown)
     {
         yield return Caution;
-        if (result.TimeCompression is not null)
-            yield return "The stages are in simulated seconds, in which pauses are shorter and more frequent.";
         if (shown < all.Length) yield return $"{TableName}.csv has {Count(all.Length - shown, "more set")}.";
     }
 

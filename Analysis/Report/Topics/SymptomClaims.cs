@@ -84,14 +84,9 @@ internal static class SymptomClaims
             : null;
 
     /// <summary>Null without a planned pause of over a minute.</summary>
-    private static string? Planned(ScenarioResult result)
-    {
-        if (result.Samples.SelectMany(sample => sample.Runs).All(run => Symptoms.PlannedPause(run) is null))
-            return null;
-        return result.Samples.Any(one => one.Runs[0].Clock?.Shortens(WaitKind.SwapDelay) is true)
-            ? "Compressed runs do not show whether transactions expire in the pause; 'time-compression: 1' does."
+    private static string? Planned(ScenarioResult result) =>
+        result.Samples.SelectMany(sample => sample.Runs).All(run => Symptoms.PlannedPause(run) is null) ? null
             : "A planned pause counts as no symptom.";
-    }
 
     private static AnswerClaim InData(ClaimRank rank, Prose sentence, string code, IEnumerable<Occurrence> found) =>
         new(Topic.Symptoms, rank, sentence) { Place = ClaimPlace.Data, Code = code, Sets = SetsOf(found) };

@@ -18,6 +18,7 @@ scenarios:
   - name: everything
     question: What is the impact of two height-coordinated upgrades on a network whose members change every epoch?
     profile: mainnet-2025
+    network: { broadcast: direct }   # mainnet-turnover has gossip
     nodes: { consensus: 44, collection: 109, execution: 8, verification: 120, access: 120 }
     pipeline:
       clusters: 12

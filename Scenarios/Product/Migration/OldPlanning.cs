@@ -33,6 +33,9 @@ internal static class OldPlanning
     /// <summary><c>access-failover</c> was <c>in-order</c>, and a written value entered every run's ID.</summary>
     public static bool FailsOverInOrder => Release < new Version(0, 13, 0);
 
+    /// <summary>Compressed runs reported their latencies and their refused and lost transactions.</summary>
+    public static bool MeasuresUnderCompression => Release < new Version(0, 13, 0);
+
     /// <summary>The <c>reference</c> of a scripted rolling upgrade was <c>specified</c>.</summary>
     public static bool SpecifiesRollingRules => Release < new Version(0, 13, 0);
 

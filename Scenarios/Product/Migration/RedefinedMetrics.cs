@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
@@ -20,6 +21,7 @@ internal static class RedefinedMetrics
     {
         if (!IsBefore(13)) return false;
         if (WasUnobservedZero(metric, before, now) || WasFalselyOffSchedule(metric, before, now)) return true;
+        if (WasBiased(metric, before, now)) return true;
 
         // Clients polled at a fixed phase.
         if (IsBefore(5) && IsAmong([.. PipelineMetrics.ToldExecuted, .. PipelineMetrics.ToldSealed])) return true;
@@ -49,6 +51,19 @@ internal static class RedefinedMetrics
         static double ValueOf(RunLine run, string name) => run.Figures.GetValueOrDefault(name).Value;
 
         bool IsAmong(MetricDefinition[] metrics) => metrics.Any(one => one.Name == metric);
+    }
+
+    /// <summary>Before 0.13.0, a compressed run had exact values of what compression biases, and unsealed transactions
+    /// were one of its symptoms.</summary>
+    private static bool WasBiased(string metric, RunLine before, RunLine now)
+    {
+        if (now.Planned is not { Scenario.Compression: { } compression } planned) return false;
+        BiasedMetrics biased = CompressionBias.Find(compression, planned.Spec.Upgrade?.Operators);
+        if (biased.Unmeasured.Contains(metric)) return true;
+        if (before.Digest != now.Digest) return false;
+        double was = before.Figures.GetValueOrDefault(metric).Value;
+        return biased.Understates(metric, was)
+            || (metric == HealthObserver.Symptoms.Name && was - now.Figures.GetValueOrDefault(metric).Value is 1);
     }
 
     /// <summary>The metrics that releases before 0.8.0 could not measure in a run, and later ones may.</summary>

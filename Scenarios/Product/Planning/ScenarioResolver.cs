@@ -103,6 +103,7 @@ internal sealed class ScenarioResolver(Closure files, int format)
             Compression = written.Compression is not { } compression ? null : compression with
             {
                 ShortensLateness = sets.Any(set => WaitRules.ScaledWait(set.Upgrade ?? upgrade) is not null),
+                KeepsBiasedValues = OldPlanning.MeasuresUnderCompression,
             },
             Map = written.Map is { } map ? new ScenarioMap(map) : null,
             Grid = grid,

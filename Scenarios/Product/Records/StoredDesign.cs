@@ -50,6 +50,7 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
                 ShortensLateness = scenario.Compression?.ShortensLateness is true,
                 RealDowntime = scenario.Compression?.RealDowntime,
                 ExceedsRule = exceeds,
+                KeepsBiasedValues = OldPlanning.MeasuresUnderCompression,
             }
             : null,
         Clocks = Compression?.Factor == scenario.Compression?.Factor ? scenario.Clocks : null,

@@ -41,8 +41,9 @@ public sealed class AcceptedTests
     /// them part early.</summary>
     [TestCase("liars: [ { twins: { role: consensus } } ]", ExitCode.ExpectationMissed)]
     [TestCase("liars: [ { twins: { role: consensus, count: 1 } } ]", ExitCode.Ok)]
-    public void Twins_break_the_protocol_only_beyond_its_tolerance(string line, int code) =>
-        Assert.That(Trial.Of(With($"processing: {{ validate: 100ms }}\n    {line}")), Is.EqualTo(new Trial(code, "")));
+    public void Twins_break_the_protocol_only_beyond_its_tolerance(string line, int code) => Assert.That(
+        Trial.Of(With($"network: {{ broadcast: direct }}\n    processing: {{ validate: 100ms }}\n    {line}")),
+        Is.EqualTo(new Trial(code, "")));
 
     /// <summary>That leaves two verifiers, and three check each chunk.</summary>
     [Test]

@@ -65,7 +65,8 @@ public sealed class StoredRunsTests
             .And.Some.StartsWith("search,tuned-1,"));
     }
 
-    /// <summary>These are golden ids: a new input, or a changed default of an old one, must not alter them.</summary>
+    /// <summary>These are golden ids: a new input must not alter them, and a changed default needs a migration.
+    /// </summary>
     [TestCase("59b6fc07", "protocol")]
     [TestCase("59b6fc07", "upgrade")]
     [TestCase("f6adba19", "nightly")]
@@ -84,8 +85,9 @@ public sealed class StoredRunsTests
     {
         using Release then = new(commit);
         bool isThird = commit is "f6adba19";
-        Assert.That(Plan.Of(ScenarioFile.Load(then.PathOf($"{name}.yaml")))
-                .Select(run => (run.Key, Build.ShortOf(isThird ? run.AskedByAnyRelease.Last() : run.Asked))),
+        IReadOnlyList<PlannedRun> runs =
+            StoredReading.Of("", () => Plan.Of(ScenarioFile.Load(then.PathOf($"{name}.yaml"))), new Version(0, 12, 0));
+        Assert.That(runs.Select(run => (run.Key, Build.ShortOf(isThird ? run.AskedByAnyRelease.Last() : run.Asked))),
             Is.EqualTo(Nights.RunsOf(then.PathOf($"{name}.baseline")).Select(run => (run.Key, run.Asked))));
     }
 

@@ -110,7 +110,8 @@ public sealed class StoredStudyTests
     public void Studies_that_combine_the_keys_of_020_are_planned_as_it_planned_them()
     {
         using Release then = new(StudiesOf020);
-        string[] expected = Plans(ScenarioFile.Load(then.PathOf("varied-expanded.yaml")));
+        string[] expected =
+            StoredReading.Of("ec39e3", () => Plans(ScenarioFile.Load(then.PathOf("varied-expanded.yaml"))));
         Assert.That(expected, Has.Length.EqualTo(120));
         Assert.That(StoredReading.Of("ec39e3", () => Plans(ScenarioFile.Load(then.PathOf("varied.yaml")))),
             Is.EqualTo(expected));

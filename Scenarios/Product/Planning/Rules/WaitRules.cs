@@ -1,5 +1,3 @@
-using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Upgrades;
@@ -45,13 +43,7 @@ internal static class WaitRules
     {
         if (variants.Any(one => one.Study.Runbook is not null)) yield return "remove 'recovery'";
         if (text.Conditions.Any(one => one.Chance is not null)) yield return "remove 'chance'";
-        foreach (MetricDefinition metric in WrittenMetrics(text).Where(CountsSimulatedTime))
-            yield return $"replace '{metric.Name}' with '{WindowMetrics.FinalizationStall.Name}' or 'symptoms'";
     }
-
-    private static IEnumerable<MetricDefinition> WrittenMetrics(WrittenScenario text) =>
-        text.Criteria.Decides.Concat(text.Expectations.Select(one => one.Metric))
-            .Select(MetricCatalogue.Named).Union(text.Limits.Select(one => one.Limit.Metric));
 
     /// <summary>How to turn compression off. Shorter times do so only if no factor is written.</summary>
     private static string WithoutCompression(Scenario scenario, string shorter)
@@ -61,30 +53,16 @@ internal static class WaitRules
             + (scenario.StudySource?.Text.Study?.Compression is null ? $" or {shorter}" : "");
     }
 
-    private static bool CountsSimulatedTime(MetricDefinition metric) => metric == WindowMetrics.Downtime
-        || metric == WindowMetrics.Paused || (metric.Unit is "s" && metric.Unfinished == Unfinished.UpToTheEnd);
-
-    /// <summary>Rejects such a compressed wait beside what needs its real length: a runbook, whose steps would race
-    /// against it, and the metrics that add up a stall's simulated time.</summary>
+    /// <summary>Rejects such a compressed wait beside a runbook, whose steps would race against it.</summary>
     public static void Compressed(Scenario scenario)
     {
-        if (scenario.Compression is not { ShortensLateness: true }) return;
+        if (scenario is not { Compression.ShortensLateness: true, HasRunbook: true }) return;
         (Place at, string wait, string shorter) = scenario.Sets
             .Select(set => ScaledWait(set.Upgrade ?? scenario.Upgrade)).First(one => one is not null)!.Value;
-        string advice = $"but time compression shortens {wait}; {WithoutCompression(scenario, shorter)}";
-        if (scenario.HasRunbook)
-        {
-            IEnumerable<MetricDefinition> named =
-                scenario.StudySource is { } study ? WrittenMetrics(study.Text) : scenario.NamedMetrics;
-            bool isNeeded = scenario.Chances.All.Count > 0 || named.Any(CountsSimulatedTime);
-            throw at.Error($"a recovery runs in real time, {advice}{(isNeeded ? "" : ", or remove 'recovery'")}");
-        }
-
-        foreach (MetricDefinition metric in scenario.NamedMetrics.Where(CountsSimulatedTime))
-        {
-            throw at.Error($"'{metric.Name}' counts simulated time, {advice}, or use "
-                + $"'{WindowMetrics.FinalizationStall.Name}' or 'symptoms'");
-        }
+        // The chances of conditions weigh the recoveries' downtimes.
+        string alternative = scenario.Chances.All.Count > 0 ? "" : ", or remove 'recovery'";
+        throw at.Error($"a recovery runs in real time, but time compression shortens {wait}; "
+            + WithoutCompression(scenario, shorter) + alternative);
     }
 
     /// <summary>Warns if no operator is late, or if the run ends before they return.</summary>

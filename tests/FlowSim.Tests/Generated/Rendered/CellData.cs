@@ -132,7 +132,7 @@ internal sealed class CellData(StudyData data)
 
     private string? Named(string words) => Array.Find(Aliases, alias => words.Says(alias.Words)).Metric
         ?? data.Metrics.Where(one => Same(words, one.Name) || (words.Names(one.Called)
-                && words.Says($@"(^|: |^absolute ){Regex.Escape(one.Called)}($|[:,‡]| [(\[]| over | in a )")))
+                && words.Says($@"(^|: |^absolute ){Regex.Escape(one.Called)}($|[:,]| [(\[]| over | in a )")))
             .MaxBy(one => one.Called.Length)?.Name;
 
     /// <summary>Those parts of result.json that are about a cell's set and condition.</summary>

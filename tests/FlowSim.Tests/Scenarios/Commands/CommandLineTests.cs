@@ -50,7 +50,7 @@ public sealed class CommandLineTests
         Assert.That(told, Is.EqualTo("""
             first: Why?
               mainnet-2024, 7 nodes (7 consensus); 2 runs
-              broadcast: direct
+              broadcast: gossip
               network: rtt: aws, placement: { us-east-1: 3, eu-central-1: 2 }, NETWORK
               processing: build: 5ms, validate: { uniform: [1ms, 3ms] }
               calibrated: check-signature 1.5ms, fitted on FITTED

@@ -12,6 +12,7 @@ public sealed class HaltTests
           - name: tiny
             question: Does it live?
             profile: mainnet-2024
+            network: { broadcast: direct }
             nodes: { consensus: 7, collection: 0, execution: 0, verification: 0, access: 0 }
             epoch: { views: 500, target-view-time: 800ms }
             faults: [ { FAULT } ]

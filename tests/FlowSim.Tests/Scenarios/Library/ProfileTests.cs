@@ -41,8 +41,8 @@ public sealed class ProfileTests
         ]));
 
     [TestCaseSource(typeof(Profile), nameof(Profile.BuiltIn))]
-    public void Released_profiles_keep_direct_delivery(string profile) => Assert.That(
-        Plan.Of(Load(profile))[0].Spec.Network.Gossip, profile is "mainnet-2026" ? Is.Not.Null : Is.Null);
+    public void The_profiles_of_Flow_use_gossip(string profile) => Assert.That(
+        Plan.Of(Load(profile))[0].Spec.Network.Gossip, profile is "jolteon-aws" ? Is.Null : Is.Not.Null);
 
     [Test]
     public void Worlds_of_flow_go_share_the_constant_fitted_on_one_of_them()

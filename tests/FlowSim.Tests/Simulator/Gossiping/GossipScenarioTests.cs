@@ -8,13 +8,8 @@ public sealed class GossipScenarioTests
     private const string Profile = "profile: mainnet-2024";
 
     [TestCase("profile: jolteon-aws", null)]
-    [TestCase("profile: mainnet-2023", 1)]
-    [TestCase("profile: mainnet-2023-april", 1)]
     [TestCase("profile: mainnet-2024", 1)]
     [TestCase("profile: mainnet-2025", 1)]
-    [TestCase("profile: testnet-2024", 1)]
-    [TestCase("profile: testnet-2026", 1)]
-    [TestCase("profile: hundreds-each", 1)]
     [TestCase("profile: mainnet-2026", 1)]
     [TestCase("profile: mainnet-2026\n    network: { broadcast: direct }", null)]
     [TestCase("profile: mainnet-2024\n    network: { broadcast: gossip, gossip-hop: 10ms }", 10)]

@@ -41,7 +41,7 @@ public sealed class OfferedEditTests
         ("180", "1080"), passes);
 
     [TestCase(Late, Seeds, "remove 'recovery'", "recovery: runbook,", "", true)]
-    [TestCase(Late, "decides: [expected-downtime]", "remove 'recovery'", "recovery: runbook,", "", false)]
+    [TestCase(Late, "decides: [expected-downtime]", "remove 'recovery'", "recovery: runbook,", "", true)]
     [TestCase(Late, "conditions: [ { name: a, chance: 5%, processing: { build: 1ms } } ]", "remove 'recovery'",
         "recovery: runbook,", "", false)]
     [TestCase(Late, Seeds, "under an hour", "over: 1d", "over: 50m", true)]

@@ -154,7 +154,7 @@ public sealed class RareCauseTests
         const string Study = "strategies: hcu, rollout: { waves: 1, over: 1d }, restarts: { every: 3000d }";
         using Tiny tiny = new(Text($"{Study}, rare-cause: {{ event: restart }}", Tiniest, LightLoad));
         string folder = Path.Combine(tiny.Results, "s", "study");
-        Assert.That(tiny.Run().Output, Does.Contain("incorrect seal ‡").And.Contain("time compressed 144x"));
+        Assert.That(tiny.Run().Output, Does.Contain("incorrect seal").And.Contain("time compressed 144x"));
         Assert.That(Directory.GetFiles(folder, "rare-cause*"), Has.Length.EqualTo(2));
 
         File.WriteAllText(tiny.Scenario, Text(Study, Tiniest, LightLoad));

@@ -12,8 +12,8 @@ public sealed class RemedyTests
     public void The_edits_that_compress_an_outage_include_what_compression_rules_out()
     {
         Assert.That(Mistake($"{Day}, recovery: runbook", "decides: [sealing-lost]"),
-            Does.Contain("'real-time: around-height', and remove 'recovery', and replace 'sealing-lost'"));
-        Assert.That(Runs($"{Day}, real-time: around-height", "decides: [symptoms]"), Is.Not.Empty);
+            Does.Contain("'real-time: around-height', and remove 'recovery'. "));
+        Assert.That(Runs($"{Day}, real-time: around-height", "decides: [sealing-lost]"), Is.Not.Empty);
     }
 
     [Test]

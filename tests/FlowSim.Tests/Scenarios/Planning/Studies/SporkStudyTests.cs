@@ -65,7 +65,7 @@ public sealed class SporkStudyTests
     [TestCase("rollout: { phase: dkg }", "", "a spork abandons that transition")]
     [TestCase("restores: { every: 30d }, rare-cause: { event: restore }", "", "a spork replaces the chain")]
     [TestCase("restores: {}", "divergence-window: 0s..10m", "write 'observe'")]
-    [TestCase("rollout: { over: 2d }, time-compression: 4", "limits: [ { metric: sealing-lost, max: 60 } ]",
+    [TestCase("rollout: { over: 2d }, time-compression: 4, recovery: runbook", "",
         "time compression shortens the spork's preparation")]
     public void What_cannot_apply_to_a_spork_is_refused(string study, string key, string words) => Assert.That(
         Assert.Throws<ScenarioException>(() => Runs($"strategies: [spork], {study}", key))!.Message,

@@ -86,7 +86,7 @@ public sealed class StudyAssumptionTests
     }
 
     [Test]
-    public void A_scenario_with_its_own_upgrade_keeps_its_draws_and_its_reference()
+    public void A_scenario_with_its_own_upgrade_draws_by_block_and_has_the_same_reference()
     {
         var file = ScenarioFile.Of("s.yaml", Text("strategies: rolling"));
         string plain = Regex.Replace(ExpandedFile.TextOf(file, file.Scenarios),
@@ -96,7 +96,7 @@ public sealed class StudyAssumptionTests
                 .And.Property(nameof(UpgradeSpec.HasNetworkReference)).True);
         Assert.That(Plan.Of(ScenarioFile.Of("e.yaml", plain))[0].Spec.Upgrade,
             Has.Property(nameof(UpgradeSpec.DrawsChunksByHeight)).False
-                .And.Property(nameof(UpgradeSpec.HasNetworkReference)).False);
+                .And.Property(nameof(UpgradeSpec.HasNetworkReference)).True);
     }
 
     [Test]

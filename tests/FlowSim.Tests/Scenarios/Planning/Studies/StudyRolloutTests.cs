@@ -115,16 +115,6 @@ public sealed class StudyRolloutTests
         }
     }
 
-    [TestCase("expected-downtime"), TestCase("sealing-lost"), TestCase("execution-paused")]
-    [TestCase("longest-finality-gap")]
-    public void A_stall_in_simulated_time_cannot_decide_if_the_delay_is_compressed(string metric)
-    {
-        const string Late = "rollout: { over: 1d, late: { by: 1d } }";
-        Assert.That(() => Runs(Late, $"decides: [{metric}]"),
-            Throws.TypeOf<ScenarioException>().With.Message.Contains($"'{metric}' counts simulated time"));
-        Assert.That(Runs($"{Late}, time-compression: 1, recovery: runbook", $"decides: [{metric}]"), Is.Not.Empty);
-    }
-
     [Test]
     public void A_rollout_in_the_dkg_keeps_its_random_restarts() => Assert.That(
         Runs($"{Rolling}, restarts: {{}}", "sweep: { phase: [staking, dkg] }")

@@ -205,7 +205,7 @@ public sealed class TimeCompressionTests
             return output.ToString();
         }
 
-        Assert.That(Command("run", "--details"), Does.Contain("[compression-bias]").And.Contain("time to detection ‡")
+        Assert.That(Command("run", "--details"), Does.Contain("[compression-bias]").And.Contain("time to detection")
             .And.Contain("1 epoch switchover").And.Contain("The table omits stalls")
             .And.Contain("stalled for at least"));
         PlannedRun run = Plan.Of(files.Load())[0];

@@ -1,0 +1,92 @@
+using System.Collections.Concurrent;
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>The one rule for what a compressed run does not measure.</summary>
+/// <remarks>Compression shortens the operators' schedule, but not the times of the protocol and its clients. So a short
+/// restart takes too large a share of the run, and a long one no longer outlasts the clients' patience.</remarks>
+internal static class CompressionBias
+{
+    /// <summary>The latencies and losses, which may be too high or too low.</summary>
+    private static readonly MetricDefinition[] OfAnyRun =
+    [
+        .. PeriodMetrics.Latencies, ArrivalObserver.LongWaits, FinalityTimes.FirstMean, FinalityLag.P50, ViewTimes.P50,
+        ViewTimes.P99, PipelineMetrics.SealingLag, PipelineMetrics.Throughput,
+        .. MetricCatalogue.All.Where(LossMetrics.CountsFailures),
+    ];
+
+    /// <summary>The sizes of stalls, which real waits for operators would add to.</summary>
+    private static readonly MetricDefinition[] StallSizes =
+    [
+        FinalizedChain.LongestGap, FinalityLag.Max, PipelineMetrics.SealingLagMax, CollectionWatch.Longest,
+        ExecutionPauses.Pause, DivergenceMetrics.FinalityLost, DivergenceMetrics.ExecutionLost,
+        DivergenceMetrics.SealingLost, DivergenceMetrics.FinalityNormalAfter, DivergenceMetrics.ExecutionNormalAfter,
+        DivergenceMetrics.SealingNormalAfter, DivergenceMetrics.NormalAfter, WindowMetrics.Downtime,
+    ];
+
+    private static readonly ConcurrentDictionary<(bool, bool, bool), BiasedMetrics> Known = [];
+
+    /// <param name="operators">The run's operators; null if they are unknown.</param>
+    public static BiasedMetrics Find(TimeCompression compression, OperatorSpec? operators)
+    {
+        bool restartsAtRandom =
+            operators is not { Restores: null, Crashes: [], Restarts: null or { MeanUptime: null } };
+        return Known.GetOrAdd((compression.KeepsBiasedValues, compression.ShortensWaits, restartsAtRandom), Find);
+    }
+
+    /// <summary>Removes what a run does not measure. Its halts, stalls and other symptoms stay.</summary>
+    /// <param name="compression">Null if the run was not compressed.</param>
+    /// <param name="operators">The run's operators; null if they are unknown.</param>
+    public static Measurement Remove(Measurement run, TimeCompression? compression, OperatorSpec? operators)
+    {
+        if (compression is null) return run;
+        BiasedMetrics biased = Find(compression, operators);
+        run = run with { Biased = biased, Values = Measured(run.Values) };
+        if (compression.KeepsBiasedValues) return run;
+        return run with
+        {
+            Periods = run.Periods is { } periods ? periods with { Values = Measured(periods.Values) } : null,
+            Health = run.Health is { } health ? WithoutLosses(health) : null,
+            Change = run.Change is { } change ? WithoutTransition(change) : null,
+            Budget = null,
+            LatencyQuantiles = [],
+        };
+
+        MetricValue[] Measured(IEnumerable<MetricValue> values) =>
+            [.. values.Where(value => !biased.Unmeasured.Contains(value.Name))];
+    }
+
+    /// <summary>Whether compression hides a run's latencies, and its refused and lost transactions.</summary>
+    public static bool HidesTransactions(Measurement run) => run.Biased.Unmeasured.Contains(LossMetrics.Lost.Name);
+
+    private static BiasedMetrics Find((bool KeepsValues, bool ShortensWaits, bool RestartsAtRandom) run)
+    {
+        MetricDefinition[] pause = run.ShortensWaits ? [WindowMetrics.Paused] : [];
+        if (run.KeepsValues) return new BiasedMetrics(NamesOf(pause), NamesOf([]));
+
+        // Before and after an upgrade, operators do nothing that compression could shorten.
+        IEnumerable<MetricDefinition> periods = PeriodMetrics.Quantiles
+            .Where(quantile => run.RestartsAtRandom || quantile.Period is Period.During or Period.Recovery)
+            .Select(quantile => quantile.Metric);
+        MetricDefinition[] recovery = run.ShortensWaits ? [PeriodMetrics.RecoveryLength] : [];
+        // A compressed run has fewer scripts and shorter epochs than the real time.
+        MetricDefinition[] counts = [DivergenceMetrics.ScriptsRefused, EpochMetrics.FallbackTime];
+        return new BiasedMetrics(NamesOf([.. OfAnyRun, .. periods, .. pause, .. recovery]),
+            NamesOf(run.ShortensWaits ? StallSizes : []))
+        { UnderstatedUnlessZero = NamesOf(counts) };
+    }
+
+    private static HashSet<string> NamesOf(MetricDefinition[] metrics) => [.. metrics.Select(metric => metric.Name)];
+
+    private static Health WithoutLosses(Health health) =>
+        health with { UnsealedShare = null, LateShare = null, Fates = null, WorstLoss = null, Drops = null };
+
+    private static LatencyAroundChange WithoutTransition(LatencyAroundChange change) => change with
+    {
+        Measures = [.. change.Measures.Select(phases => phases with { During = null, Peak = null })],
+    };
+}
