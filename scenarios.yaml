@@ -35,21 +35,19 @@ scenarios:
     question: How often do rolling or rejoining execution nodes diverge?
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 2, verification: 4, access: 2 }   # keeps the 7 execution nodes
-    pipeline: { workload: { rate: 1.6 } }     # transactions per second, as in the profile
     seeds: 1..16
     decides: [diverged-per-rejoin, diverged-per-node-upgrade, halted]
     upgrade-study:
       strategies: [hcu]
       change: { chunks-affected: 0.5% }
       rollout: { over: 2m }
-      verifiers: by-operator                  # as in flow-go, they do not stop at the upgrade height
-      drain: { window: 10s }                  # so under hcu, execution waits while they upgrade
+      drain: { window: 10s }                  # under hcu, execution waits while verification nodes upgrade
       observe: 90s
     sets:
       - name: hcu
         description: a node misses the 2 min before an agreed height, and catches up on its old software
         upgrade-study:
-          restarts: { every: upgrade, for: 2m, of: { role: execution, count: 1 }, returns-with: image-on-disk }
+          restarts: { every: upgrade, for: 2m, of: { role: execution, count: 1 } }
       - name: hcu-mistake
         description: the same node is upgraded before it catches up
         upgrade-study:
@@ -70,7 +68,7 @@ scenarios:
     question: Can 520 nodes upgrade in waves across an epoch switchover?
     profile: mainnet-2026
     nodes: { consensus: 100, collection: 100, execution: 100, verification: 100, access: 120 }
-    pipeline: { clusters: 4, workload: { rate: 1.6 } }   # clusters of 25 nodes, as on mainnet; the profile's load
+    pipeline: { clusters: 4 }                 # of 25 nodes, as on mainnet
     seeds: [1]
     upgrade-study:
       strategies: [hcu]
@@ -79,8 +77,8 @@ scenarios:
         waves: 3
         over: 150s
         max-offline: 8%                       # a cluster keeps its quorum even if all 8 nodes are its own
+        wait-for: started                     # keeps the waves within 150 s
         across: epoch-switchover
-      verifiers: by-operator
       drain: { window: 10s }
       observe: 90s
     expect:
@@ -114,6 +112,7 @@ scenarios:
     question: How often do nodes diverge under stress?
     profile: mainnet-2026
     nodes: { consensus: 8, collection: 2, access: 2 }
+    processing: &quick { load-state: 8s }     # with restores this frequent, 10 min would leave few nodes to seal
     seeds: 1..15
     upgrade-study:
       strategies: [hcu]
@@ -122,7 +121,6 @@ scenarios:
       restarts: { every: 30m }
       restores: { every: 15m, backup-age: 1m..4m }
       joiners: { share: 10%, on-old-image: 50% }
-      verifiers: by-operator
       verifier-restarts: { before: 0s, after: 10s }
     sets:
       - { name: hcu }
@@ -136,6 +134,7 @@ scenarios:
     tags: [main]
     question: What if 409 nodes upgrade uncoordinated?
     profile: mainnet-2025
+    pipeline: &light { workload: { rate: 0.5 }, switches: { ledger: service } }   # to keep the run short
     seeds: [1]
     upgrade-study: { strategies: [rolling], change: { chunks-affected: 1% }, rollout: *waves }
 
@@ -151,7 +150,6 @@ scenarios:
       strategies: [hcu]
       change: { chunks-affected: 3%, release: patch }
       rollout: { roles: execution-and-verification }
-      verifiers: by-operator
       recovery: { diagnosis: 10m }
     sets:
       - { name: guide, upgrade-study: { verifier-restarts: { before: 0s, after: 5m } } }   # Flow's: none before
@@ -179,6 +177,7 @@ scenarios:
     question: Under which strategy do the fewest nodes diverge in a three-minute upgrade with frequent restores?
     profile: mainnet-2026
     nodes: { consensus: 8, collection: 2, access: 2 }
+    processing: *quick
     seeds: 1..20
     upgrade-study: &staged
       strategies: [hcu, protocol-version, rolling]
@@ -214,12 +213,12 @@ scenarios:
     seeds: [1]                                        # with more seeds, the gravest outcome counts
     upgrade-study: { strategies: [hcu], orderings: all }
     sets:                                             # the columns; in flow-go, operators swap the verification nodes
-      - { name: hcu-today, upgrade-study: { verifiers: by-operator } }
-      - { name: hcu-verifiers-stop }
+      - { name: hcu-today }
+      - { name: hcu-verifiers-stop, upgrade-study: { verifiers: like-execution } }
       - { name: hcu-max-version, upgrade-study: { max-version: exact } }
       - { name: protocol-version, upgrade-study: { strategies: [protocol-version] } }
       # Hypothetical: today's HCU, if snapshots lacked the version beacon.
-      - { name: hcu-2024, upgrade-study: { orderings: { verifiers: by-operator, knowledge: memory-only } } }
+      - { name: hcu-2024, upgrade-study: { orderings: { knowledge: memory-only } } }
 
   # One factor: the target view time τ0. Both sets use the same flags, wide enough for either target: mainnet's maximum
   # view duration of 910 ms would not allow 1,250 ms.
@@ -380,6 +379,8 @@ scenarios:
   - name: staged-upgrade-mainnet
     question: Under which strategies do nodes diverge in the same upgrade of mainnet's 409 nodes of 2025?
     profile: mainnet-2025
+    pipeline: *light
+    processing: *quick
     seeds: [1]
     upgrade-study: *staged
 
@@ -484,6 +485,7 @@ scenarios:
     network: { broadcast: gossip }
     nodes: *upgraded
     pipeline: *one-cluster
+    processing: { load-state: 8s }   # the restored node must be back within the run
     epoch: &long { views: 600, target-view-time: 800ms }
     protocol:
       staking-views: 500

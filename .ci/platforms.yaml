@@ -5,6 +5,8 @@ scenarios:
     question: How often do rolling or rejoining nodes diverge?
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 2, execution: 4, verification: 5, access: 1 }
+    pipeline: { workload: { rate: 0.5 } }
+    processing: { load-state: 8s }
     seeds: 1..1
     upgrade-study:
       strategies: [hcu, rolling]

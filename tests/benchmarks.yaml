@@ -50,8 +50,10 @@ scenarios:
     question: What do two runs of a two-day upgrade cost on the reduced network?
     profile: mainnet-2026
     nodes: &reduced { consensus: 8, collection: 2, access: 2 }
+    pipeline: &light { workload: { rate: 0.5 } }
     seeds: 1..2                       # shortened: 1..1
     upgrade-study: &two-days
+      verifiers: like-execution
       strategies: [hcu]                 # under rolling, builds can halt at different times and then do unequal work
       change: { chunks-affected: 0.001% }
       rollout: { waves: [25%, 40%, rest], over: 2d, across: epoch-switchover }
@@ -63,15 +65,19 @@ scenarios:
     question: What does a study of 20 such runs cost, with its reports?
     profile: mainnet-2026
     nodes: *reduced
+    pipeline: *light
     seeds: 1..20                      # shortened: 1..4
     upgrade-study: *two-days
 
   - name: full-size
     question: What does a three-minute upgrade cost with all 260 nodes?
     profile: mainnet-2026
+    pipeline: *light
+    processing: &quick { load-state: 8s }
     seeds: 1..1
     upgrade-study:
       strategies: [hcu]
+      verifiers: like-execution
       change: { chunks-affected: 1% }
       rollout: { waves: [25%, 40%, rest], over: 3m, across: epoch-switchover }
       restarts: { every: 30m }
@@ -96,6 +102,8 @@ scenarios:
   - name: hundreds-upgrade
     question: What does a three-minute upgrade cost with at least 100 nodes in every role?
     profile: hundreds-each
+    pipeline: { workload: { rate: 0.5 }, switches: { ledger: service } }
+    processing: *quick
     seeds: [1]
     upgrade-study:
       strategies: [hcu]

@@ -34,7 +34,7 @@ scenarios:
       change: { chunks-affected: 0.2% }
       rollout: { over: 4m }
       restarts: { every: 20m }
-      verifiers: by-operator
+      verifier-restarts: { before: 5m, after: 5m }
 
   # .ci/profile simulates these runs beforehand, so the training reads them from the cache.
   - name: cached

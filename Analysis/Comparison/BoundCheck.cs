@@ -36,6 +36,9 @@ internal enum UnknownCause : byte
     /// <summary>The run has too few undisturbed views since its start, or its last change of parameters.</summary>
     UnjudgedSchedule,
     Compression,
+
+    /// <summary>The backups that nodes restore are older than the run's chain.</summary>
+    OlderBackups,
     NotMeasured,
 
     /// <summary>A percentage of a reference that is 0.</summary>

@@ -155,6 +155,9 @@ internal sealed record BoundJudge(bool IsExpectation)
                 : new BoundValue(value, UnknownCause.UnjudgedSchedule) { Range = value with { Bound = Bound.AtLeast } };
         }
 
+        if (run.HasOlderBackups && OlderBackups.Understate(metric, run))
+            return new BoundValue(value with { Bound = Bound.AtLeast }, UnknownCause.OlderBackups);
+
         bool isExact = value.Bound is Bound.None || (MayHalt && run.Halted is not null && CountsEvents(metric));
         if (isExact) return new BoundValue(value.Value);
 

@@ -21,7 +21,7 @@ internal readonly record struct CaseRisk(double Chunks, double Chance)
 }
 
 /// <summary>Calculates the risk of a run's cases from the chunks of their processes.</summary>
-internal sealed class CaseRisks(Measurement run, RunSpec? plan, ExposureRule rule)
+internal sealed class CaseRisks(Measurement run, RunSpec? plan, ExposureRule rule, OlderBackups? backups)
 {
     private readonly ILookup<DivergenceCase?, ProcessStart> processes = ByCase(run);
 
@@ -72,6 +72,6 @@ internal sealed class CaseRisks(Measurement run, RunSpec? plan, ExposureRule rul
     {
         if (!rule.Replays(one.Case) || RiskSample.BlocksBehind(one.Case, run) is not { } behind) return processed;
         bool isCutShort = one.Case.Divergence is not null || one.Case.Exposure is { Until: null };
-        return isCutShort ? behind : long.Min(behind, processed);
+        return (isCutShort ? behind : long.Min(behind, processed)) + (backups?.CountMissingBlocks(one.Case) ?? 0);
     }
 }

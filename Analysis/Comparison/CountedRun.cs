@@ -22,6 +22,9 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
     /// which censors all nodes.</summary>
     public IReadOnlyList<Role> Unobserved { get; private init; } = [];
 
+    /// <inheritdoc cref="OlderBackups.Of"/>
+    public OlderBackups? Backups { get; private init; }
+
     /// <summary>The cases of the risk per exposed start. An unfinished start that may yet be exposed is a censored one.
     /// </summary>
     public IReadOnlyList<WindowedCase> Exposed { get; private init; } = [];
@@ -41,8 +44,11 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
         UnobservedNode[] unobserved = plan is null || isCutShort ? []
             : [.. UnobservedNode.Of(run, plan, run.Upgrade!.End, window).Where(node => node.MayDiverge)];
         ExposureRule rule = plan is null ? ExposureRule.Unknown : ExposureRule.Of(plan);
-        CaseRisks risks = new(run, plan, rule);
-        WindowedCase[] cases = [.. WindowedCase.Of(run, window, plan, unobserved).Select(one => one with
+        var backups = OlderBackups.Of(run, plan);
+        CaseRisks risks = new(run, plan, rule, backups);
+        IEnumerable<WindowedCase> observed = WindowedCase.Of(run, window, plan, unobserved);
+        if (backups is not null) observed = observed.Select(OlderBackups.Censor);
+        WindowedCase[] cases = [.. observed.Select(one => one with
         {
             Risk = risks.Of(one),
             Cause = DivergenceReasons.Identify((one.Simulated ?? one).Case, run, plan?.Upgrade),
@@ -55,6 +61,7 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
             Exposed = [.. cases.Where(IsExposed).Where(one => !rule.EndsByItself || !IsRepeat(one.Case))],
             HasOutdatedNodes = cases.Any(one => rule.IsOutdated(one.Case)),
             Unobserved = [.. unobserved.Select(node => node.Spec.Role)],
+            Backups = backups,
         };
 
         bool IsExposed(WindowedCase one) => rule.Exposes(one.Case) || (one.IsUnfinished && rule.MayExpose(one.Case));
@@ -69,7 +76,9 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
         .Where(earlier => earlier.Exposure?.Until < start.BeganAt)
         .Min(earlier => earlier.StateHeight);
 
-    public int UnobservedOf(Role role) => Unobserved.Count(one => one == role);
+    /// <summary>How many more nodes of a role might have diverged.</summary>
+    public int UnobservedOf(Role role) => int.Max(
+        Unobserved.Count(one => one == role), Backups?.Nodes.Count(one => one == role) - DivergedNodes(role) ?? 0);
 
     public IEnumerable<WindowedCase> CasesOf(RatePerCase rate) =>
         rate.IsOfExposed ? Exposed : Cases.Where(one => rate.Counts(one.Case));
@@ -82,7 +91,7 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
     }
 
     /// <summary>Whether any node diverged, as a count.</summary>
-    public RateCount Divergence => OfRun(HasDiverged, IsCutShort || Unobserved.Count > 0);
+    public RateCount Divergence => OfRun(HasDiverged, IsCutShort || Unobserved.Count > 0 || Backups is not null);
 
     public RateCount Count(RatePerCase rate)
     {

@@ -59,7 +59,7 @@ internal sealed record RiskSample(RealChange Change, IReadOnlyList<ExposedStart>
             arm.Plans is [{ Upgrade.Operators.Restarts: { MeanUptime: null } once }, ..] ? once.Lasting : null;
         return from start in counted.CasesOf(ExposureMetrics.Risk)
                where start is { IsCounted: true, Case.Exposure: not null }
-               let blocks = BlocksBehind(start.Case, run)
+               let blocks = BlocksBehind(start.Case, run) + (counted.Backups?.CountMissingBlocks(start.Case) ?? 0)
                where blocks is not null
                select new ExposedStart(start, blocks.Value * secondsPerBlock)
                {

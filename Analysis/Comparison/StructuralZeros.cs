@@ -126,7 +126,7 @@ internal sealed class StructuralZeros
         upgrade.Procedures.Any() || upgrade.Recoveries.Any(plan => plan.Steps.Any(step => Has(step.Nodes)));
 
     private bool IsRewound => (upgrade.Operators.Restores is { } restores && Has(restores.Nodes))
-        || upgrade.Acts.Any(act => act is OperatorAct.Restore or OperatorAct.CopyDisk && Has(act.Nodes));
+        || upgrade.Acts.Any(act => act.ReplacesDisk && Has(act.Nodes));
 
     private bool LosesDisk => run.NodeFaults.Any(one => one.Effect.Loses == DiskLoss.Everything && Has(one.Nodes));
 

@@ -16,6 +16,9 @@ internal sealed class IdleRecorder
     /// </summary>
     private static readonly SimDuration Patience = SimDuration.FromSeconds(30);
 
+    /// <summary>The draw of a loading time that hardly any node exceeds.</summary>
+    private const ulong Slowest = ulong.MaxValue - ulong.MaxValue / 10_000;
+
     private readonly Scene scene;
     private readonly IReadOnlyList<NodeCases> cases;
     private readonly Watch[] watches;
@@ -32,7 +35,7 @@ internal sealed class IdleRecorder
     {
         (this.scene, this.cases) = (scene, cases);
         watches = [.. cases.Select(_ => new Watch())];
-        loading = scene.Run.LongestLoad(ulong.MaxValue - ulong.MaxValue / 10_000);
+        loading = scene.Run.LongestLoad(Slowest);
     }
 
     /// <summary>
@@ -71,6 +74,9 @@ internal sealed class IdleRecorder
             case Notice.Draining { Step: DrainStep.Stopped or DrainStep.Paused }:
                 (watch.IsHeld, watch.HasExited) = (true, false);
                 watch.Open?.StuckAt = null;
+                break;
+            case Notice.Started { Reload: StateReload.NewDisk }:
+                watch.ReloadedAt = at + scene.Run.LongestLoad(Slowest, StateReload.NewDisk);
                 break;
             case Notice.Runs { Image: var image }:
                 (watch.ReadyAt, watch.HearsSince, watch.IsHeld) = (ReadyAt(node, at), null, false);
@@ -120,8 +126,9 @@ internal sealed class IdleRecorder
     private static bool HasGoneOn(List<SimTime> progress, SimTime since) =>
         progress.FindIndex(at => at >= since) is >= 0 and var next && progress[^1] >= progress[next] + Patience;
 
-    private SimTime ReadyAt(int node, SimTime start) =>
-        scene.RoleOf(node) == Role.Execution && start > SimTime.Zero ? start + loading : start;
+    private SimTime ReadyAt(int node, SimTime start) => scene.RoleOf(node) == Role.Execution && start > SimTime.Zero
+        ? SimTime.Max(start + loading, watches[node].ReloadedAt)
+        : start;
 
     private void Works(int node, SimTime at)
     {
@@ -171,6 +178,9 @@ internal sealed class IdleRecorder
 
         /// <summary>When the node's process will have loaded its state.</summary>
         public SimTime ReadyAt { get; set; }
+
+        /// <summary>When its ledger service will have loaded the state of a new disk.</summary>
+        public SimTime ReloadedAt { get; set; }
 
         /// <summary>When the node's process began receiving blocks.</summary>
         public SimTime? HearsSince { get; set; }

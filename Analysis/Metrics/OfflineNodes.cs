@@ -45,7 +45,7 @@ internal sealed class OfflineNodes(RunSpec spec)
     public SimTime LoadedAt(int node, ulong draw)
     {
         SimTime usual = nodes[node].StartedAt!.Value + Loading(draw);
-        return nodes[node].ReloadsFrom is { } from ? SimTime.Max(usual, from + spec.LongestReload(draw)) : usual;
+        return nodes[node].Reloads is var (from, why) ? SimTime.Max(usual, from + spec.LongestLoad(draw, why)) : usual;
     }
 
     public void On(int node, Notice notice, SimTime at)
@@ -69,10 +69,10 @@ internal sealed class OfflineNodes(RunSpec spec)
                 if (own.Cause is StopCause.Outage) own.Open.Kind = WaitKind.Outage;
                 if (spec.Upgrade is not null) all.Add(own.Open);
                 break;
-            case Notice.Started:
+            case Notice.Started started:
                 own.Open?.Until = at;
                 (own.Open, own.StartedAt) = (null, at);
-                if (own.IsRolledBack) (own.IsRolledBack, own.ReloadsFrom) = (false, at);
+                if (started.Reload is not StateReload.None) own.Reloads = (at, started.Reload);
                 break;
             case Notice.Installed:
                 own.HasFailed = false;
@@ -84,7 +84,6 @@ internal sealed class OfflineNodes(RunSpec spec)
                 if (own.Open is { Kind: WaitKind.Lateness }) own.Open.LaunchedAt ??= at;
                 break;
             case Notice.Restored or Notice.Mended:
-                own.IsRolledBack |= notice is Notice.Mended { What: Remedy.RollBack };
                 own.HasFailed = false;
                 break;
             case Notice.StartsUp or Notice.Migrates:
@@ -111,5 +110,5 @@ internal sealed class OfflineNodes(RunSpec spec)
 
     private record struct Status(
         OfflinePeriod? Open, StopCause? Cause, SimTime? StartedAt, bool HasFailed, bool HasOperatorReturned,
-        bool IsRolledBack, SimTime? ReloadsFrom);
+        (SimTime From, StateReload Why)? Reloads);
 }

@@ -16,7 +16,6 @@ scenarios:
     upgrade-study:                                     # 'flowsim schema' describes all keys
       strategies: [hcu]
       change: { chunks-affected: 0% }                  # the planned change
-      verifiers: by-operator                           # as in flow-go, they do not stop under hcu
       observe: 6m20s                                   # after the activation, whatever sets you add
     conditions:
       - name: unintended-change

@@ -30,14 +30,12 @@ scenarios:
     question: Does an upgrade end without a halt or a diverged node?
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 2, execution: 3, verification: 5, access: 1 }
-    pipeline: { workload: { rate: 1.6 } }              # transactions per second, as in the profile
     seeds: 1..3
     upgrade-study:
       strategies: [hcu]
       change: { chunks-affected: 100% }                # so that any use of the wrong version shows
       rollout: { roles: execution-and-verification, over: 1m }
-      verifiers: by-operator                           # as in flow-go, they do not stop at the height
-      drain: { window: 10s }                           # they restart once the last old block is sealed
+      drain: { window: 10s }                           # verifiers restart once the last old block is sealed
     expect:
       - { metric: symptoms, max: 0 }                   # the planned pause is none
       - { metric: halted, max: 0 }

@@ -8,14 +8,12 @@ scenarios:
     question: Which procedure loses the least time in a height-coordinated upgrade?
     profile: mainnet-2026
     nodes: { consensus: 5, collection: 1, execution: 5, access: 1 }   # keeps mainnet's 19 verification nodes
-    pipeline: { workload: { rate: 1.6 } }              # transactions per second, as in the profile
     seeds: 1..24                                       # separating similar sets takes about 100
     decides: [sealing-lost]                            # its mean, weighted by the chances: the expected downtime
     upgrade-study:                                     # 'flowsim schema' describes all keys
       strategies: [hcu]
       change: { chunks-affected: 3%, release: patch }  # an assumption; ask the release's authors
       rollout: { roles: execution-and-verification }   # as in Flow's guide
-      verifiers: by-operator                           # as in flow-go, verification nodes do not stop
       verifier-restarts: { before: 5m, after: 5m }     # around the upgrade height
       recovery: { diagnosis: 40m }                     # the runbook; a constant, near the default's mean, cuts noise
     conditions:                                        # 2 of mainnet's 37 HCUs had early execution nodes
@@ -27,4 +25,4 @@ scenarios:
       # - { name: at-height, upgrade-study: { verifier-restarts: { before: 0s, after: 10s } } }
       - { name: drain, upgrade-study: { drain: { window: 1m } } }   # execution waits for the verifiers
       - { name: verifiers-stop, upgrade-study: { verifiers: like-execution } }
-      - { name: max-version, upgrade-study: { verifiers: like-execution, max-version: exact } }
+      - { name: max-version, upgrade-study: { max-version: exact } }

@@ -6,7 +6,6 @@ scenarios:
     question: Is it safe to upgrade the consensus nodes across a switchover, if some operators are a day late?
     profile: mainnet-2026
     nodes: { consensus: 20, collection: 2, execution: 2, verification: 3, access: 1 }   # or a node list with operators
-    pipeline: { workload: { rate: 1.6 } }   # transactions per second, as in the profile
     seeds: 1..2
     upgrade-study:                       # 'flowsim schema' describes all keys
       change: { chunks-affected: 0% }    # the release changes no execution result

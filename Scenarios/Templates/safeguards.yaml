@@ -6,11 +6,10 @@ scenarios:
     question: Which safeguard lowers the risk of a height-coordinated upgrade most?
     profile: mainnet-2026
     nodes: { consensus: 5, collection: 3, access: 1 }   # keeps the profile's 7 execution and 19 verification nodes
-    pipeline: { workload: { rate: 1.6 } }               # transactions per second, as in the profile
+    processing: { load-state: 8s }                      # at 10 min, such frequent restores would stall sealing
     seeds: 1..20
     upgrade-study:                                      # 'flowsim schema' describes all keys
       strategies: [hcu]
-      verifiers: by-operator                            # as in flow-go
       verifier-restarts: { before: 10s, after: 0s }     # assumed; a longer period halts sealing more often
       change: { chunks-affected: 1% }
       rollout: { waves: [25%, 40%, rest], over: 3m, staged: 3m }
@@ -18,7 +17,7 @@ scenarios:
       restores: { every: 15m, backup-age: 4m }          # per execution, verification or access node
     sets:                                               # each overrides part of the study, key by key
       - { name: today }                                 # the baseline
-      - { name: max-version, upgrade-study: { max-version: true, verifiers: like-execution } }
+      - { name: max-version, upgrade-study: { max-version: true } }
       - { name: not-staged, upgrade-study: { rollout: { staged: 0s } } }
       - { name: fresh-backups, upgrade-study: { restores: { backup-age: 30s } } }
     # sweep: { chunks-affected: [0.1%, 1%, 10%] }       # runs every set at each value

@@ -5,7 +5,6 @@ scenarios:
     question: What if a faulty release continues after one canary, or is rolled back?
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 1, execution: 7, verification: 4, access: 1 }
-    pipeline: { switches: { ledger: service } }        # execution nodes restart without loading their state
     seeds: 1..8                                        # no 'duration': the runs last until all steps are observed
     may-halt: true
     decides: [halted, diverged-nodes]

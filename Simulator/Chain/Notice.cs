@@ -133,6 +133,8 @@ public abstract partial record Notice
     /// <param name="IsRestart">Whether it had run before.</param>
     public sealed record Started(bool IsRestart) : Notice
     {
+        internal StateReload Reload { get; init; }
+
         public override void Into(TraceDigest digest) => digest.Add(14, IsRestart ? 1UL : 0UL, 0, 0);
     }
 

@@ -1,20 +1,23 @@
 namespace FlowSim.Network;
 
 /// <summary>When each execution node's ledger service has its state.</summary>
-/// <remarks>A service outlives its node's restarts, but a rollback stops it to trim its log. It then serves nothing
-/// until it has loaded the state again (flow-go cmd/ledger/main.go).</remarks>
+/// <remarks>A service outlives its node's restarts. But it owns the state's files, so it stops when they are replaced
+/// or rolled back. It then serves nothing until it has loaded the state again (flow-go cmd/ledger/main.go).</remarks>
 internal sealed class LedgerServices(int nodes)
 {
     /// <summary><see cref="SimTime.Never"/> while a service is stopped.</summary>
     private readonly SimTime[] readyAt = new SimTime[nodes];
 
-    public void Stop(int node) => readyAt[node] = SimTime.Never;
+    private readonly int[] compressions = new int[nodes];
+
+    /// <param name="compression">The factor by which time compression shortens the next loading.</param>
+    public void Stop(int node, int compression) => (readyAt[node], compressions[node]) = (SimTime.Never, compression);
 
     /// <summary>Starts a node's service if it is stopped, and returns when it is ready.</summary>
     /// <param name="loaded">When a loading that begins now would end.</param>
-    public SimTime Start(int node, SimTime loaded)
+    public SimTime Start(int node, SimTime now, SimTime loaded)
     {
-        if (readyAt[node] == SimTime.Never) readyAt[node] = loaded;
+        if (readyAt[node] == SimTime.Never) readyAt[node] = now + (loaded - now).Times(1, compressions[node]);
         return readyAt[node];
     }
 }

@@ -151,13 +151,13 @@ internal sealed class Boot
         Snapshot? snapshot = spork?.Take(node);
         disk.Chain ??= new Ledger(archive);
         return Made(node, disk.Written ?? Disk.Bootstrapped(root), disk.Chain,
-            isRestart: disk.Written is not null && snapshot is null, snapshot);
+            isRestart: disk.Written is not null && snapshot is null, snapshot, lost);
     }
 
     private ICore Born(int node, NodeDisk disk, Snapshot snapshot)
     {
         disk.Chain = LedgerFrom(snapshot);
-        return Made(node, Disk.Bootstrapped(snapshot.Head), disk.Chain, isRestart: false, snapshot);
+        return Made(node, Disk.Bootstrapped(snapshot.Head), disk.Chain, isRestart: false, snapshot, DiskLoss.Nothing);
     }
 
     /// <summary>The chain of a node that starts from a snapshot, which reaches back from its sealed block for as long
@@ -173,13 +173,18 @@ internal sealed class Boot
         };
     }
 
-    private ICore Made(int node, Disk disk, Ledger ledger, bool isRestart, Snapshot? snapshot)
+    private ICore Made(int node, Disk disk, Ledger ledger, bool isRestart, Snapshot? snapshot, DiskLoss lost)
     {
         KnownEpochs epochs = engines?.Known(disk) ?? planned;
         SyncStart? sync = spec.Sync is null ? null : Sync(spec.Sync, node, ledger, epochs, !isRestart);
         var start = new EngineStart(identities[node], root, disk, isRestart, ledger, engines?.Roster!,
             new Luck(spec.Seed), snapshot, Installations?.ImageOf(node))
-        { Endpoints = Endpoints, NetworkHead = NetworkHeads[node], Live = Admin?.ConfigOf(node) };
+        {
+            Endpoints = Endpoints,
+            NetworkHead = NetworkHeads[node],
+            Live = Admin?.ConfigOf(node),
+            HasLostDisk = lost == DiskLoss.Everything,
+        };
         IEngine? engine = engines?.Make(node, start, seams, epochs);
         ICore core = Chain(node, start.Disk, sync, engine, epochs);
         return engine is null ? core : new RoleNode(core, engine);

@@ -153,8 +153,6 @@ internal sealed class Fleet
 /// <remarks>It excludes the image, which operators install separately (<see cref="Installations"/>).</remarks>
 internal sealed class NodeDisk
 {
-    private bool isRolledBack;
-
     /// <summary>What the node's core has persisted; null until it has a root block.</summary>
     public Disk? Written { get; set; }
 
@@ -166,6 +164,9 @@ internal sealed class NodeDisk
 
     /// <summary>When the database's latest schema migration ends.</summary>
     public SimTime MigratedAt { get; set; }
+
+    /// <summary>Why a ledger service must load the state at the node's next start.</summary>
+    public StateReload Reload { get; set; }
 
     /// <summary>The last finalized height; 0 without a root.</summary>
     public Height Head => Written?.Finalized.Height ?? default;
@@ -181,15 +182,7 @@ internal sealed class NodeDisk
             ? keeper with { Role = role.Mended(what) }
             : (written.Engine as IMendable)?.Mended(what) ?? written.Engine;
         Written = written with { Engine = engine };
-        isRolledBack |= what is Remedy.RollBack;
-    }
-
-    /// <summary>Whether the state was rolled back since the last call.</summary>
-    public bool TakeRollBack()
-    {
-        bool was = isRolledBack;
-        isRolledBack = false;
-        return was;
+        if (what is Remedy.RollBack) Reload = StateReload.RollBack;
     }
 
     public NodeDisk Copy() =>

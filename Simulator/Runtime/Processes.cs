@@ -273,8 +273,11 @@ internal sealed class Processes
         if (now > SimTime.Zero) boot.StartsLate(node, fleet);
         fleet.Start(node, agenda.Pushed, lost);
         awaited.Started(now, node);
+        NodeDisk disk = fleet.DiskOf(node);
+        if (lost == DiskLoss.Everything) disk.Reload = StateReload.NewDisk;
         forget(node);
-        Report(now, node, new Notice.Started(isRestart));
+        Report(now, node, new Notice.Started(isRestart) { Reload = disk.Reload });
+        disk.Reload = StateReload.None;
         if (installations is not null)
             Report(now, node, new Notice.Runs(installations.Running(node), fleet.DiskOf(node).Head));
         if (root is not null) Report(now, node, new Notice.Bootstrapped(root));
@@ -319,6 +322,7 @@ internal sealed class Processes
         Height lost = fleet.DiskOf(node).Head;
         bool exists = fleet.TryRestore(node, backup);
         if (!exists) boot.BeginAtRoot(node, fleet);
+        fleet.DiskOf(node).Reload = StateReload.NewDisk;
         Report(now, node, new Notice.Restored(fleet.DiskOf(node).Head, lost) { Backup = exists ? backup : null });
     }
 
@@ -328,6 +332,7 @@ internal sealed class Processes
         if (fleet.ChainOf(node) is null || fleet.ChainOf(from) is null) return;
         Height lost = fleet.DiskOf(node).Head;
         fleet.Copy(from, node);
+        fleet.DiskOf(node).Reload = StateReload.NewDisk;
         Report(now, node, new Notice.Restored(fleet.DiskOf(node).Head, lost));
         Report(now, node, new Notice.Cloned(new NodeId(from)));
     }

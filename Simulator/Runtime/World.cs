@@ -241,7 +241,8 @@ internal sealed partial class World
         processing.Forget(node);
         work.Forget(node);
         processing.Runs(node, installations?.Running(node) ?? 0);
-        if (installations is not null && fleet.DiskOf(node).TakeRollBack()) processing.Ledgers.Stop(node);
+        if (fleet.DiskOf(node).Reload is not StateReload.None and var reload)
+            processing.Ledgers.Stop(node, spec.CompressionOf(reload));
     }
 
     private void OnArrival(in Event due)

@@ -97,6 +97,8 @@ internal abstract record OperatorAct(NodeSet Nodes, SimTime At)
     /// <summary>Whether the action takes processes down.</summary>
     public virtual bool Restarts => true;
 
+    public bool ReplacesDisk => this is Restore or CopyDisk;
+
     /// <summary>Restarts the nodes with another image: an early upgrade, a wrong image or a downgrade.</summary>
     public sealed record Swap(NodeSet Nodes, SimTime At, int Image) : OperatorAct(Nodes, At);
 

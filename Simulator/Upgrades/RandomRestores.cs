@@ -15,17 +15,21 @@ internal sealed record RestoreRate(
     /// <summary>Restores outside this period are skipped; the others keep their times.</summary>
     public Window During { get; init; } = new(SimTime.Zero, SimTime.Never);
 
+    /// <summary>The factor by which time compression shortens a ledger service's loading after a restore; null for
+    /// none. It keeps the share of nodes that load at a time.</summary>
+    internal int? Compression { get; init; }
+
     private static readonly ulong Ages = Mix64.OfText("age of a backup");
 
     /// <summary>When the backup for a restore is taken.</summary>
     /// <param name="ages">The node's random stream, from <see cref="AgesUnder"/>.</param>
     /// <param name="at">When the restore is due.</param>
     /// <param name="count">The number of the node's earlier restores.</param>
-    internal SimTime BackupTime(Luck.Purpose ages, SimTime at, ulong count)
-    {
-        long span = (OldestBackup - YoungestBackup).Nanoseconds;
-        return Before(at, YoungestBackup + new SimDuration(Luck.Below(ages.Draw(count), span + 1)));
-    }
+    internal SimTime BackupTime(Luck.Purpose ages, SimTime at, ulong count) => Before(at, DrawAge(ages, count));
+
+    /// <summary>The age of the backup for a restore, which may reach back before the run.</summary>
+    internal SimDuration DrawAge(Luck.Purpose ages, ulong count) =>
+        YoungestBackup + new SimDuration(Luck.Below(ages.Draw(count), (OldestBackup - YoungestBackup).Nanoseconds + 1));
 
     /// <summary>A seed's random stream of backup ages, which is keyed by node and count.</summary>
     internal static Luck.Purpose AgesUnder(Luck luck) => luck.For(Ages);

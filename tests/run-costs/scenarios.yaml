@@ -14,6 +14,8 @@ scenarios:
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 2, execution: 5, verification: 4, access: 1 }
     seeds: 1..8
+    pipeline: &light { workload: { rate: 0.5 }, switches: { ledger: service } }
+    processing: &quick { load-state: 8s }
     upgrade-study: &upgrade
       strategies: [hcu]
       change: { chunks-affected: 1% }
@@ -42,6 +44,8 @@ scenarios:
     profile: mainnet-2026
     nodes: { consensus: 8, collection: 2, execution: 7, verification: 19, access: 2 }
     seeds: 1..5
+    pipeline: *light
+    processing: *quick
     upgrade-study: *upgrade
 
   - name: two-days-38
@@ -49,8 +53,10 @@ scenarios:
     profile: mainnet-2026
     nodes: { consensus: 8, collection: 2, execution: 7, verification: 19, access: 2 }
     seeds: 1..2
+    pipeline: *light
     upgrade-study:
       strategies: [hcu]
+      verifiers: like-execution
       change: { chunks-affected: 0.001% }
       rollout: { waves: [25%, 40%, rest], over: 2d, across: epoch-switchover }
 
@@ -64,6 +70,8 @@ scenarios:
     question: What do these runs cost?
     profile: mainnet-2026
     seeds: 1..1
+    pipeline: *light
+    processing: *quick
     upgrade-study: *upgrade
 
   - name: busy-260
@@ -83,6 +91,8 @@ scenarios:
     question: What do these runs cost?
     profile: hundreds-each
     seeds: 1..1
+    pipeline: *light
+    processing: *quick
     upgrade-study: *upgrade
 
   - name: few-voters-390
@@ -106,6 +116,8 @@ scenarios:
     profile: hundreds-each
     nodes: { consensus: 30, collection: 30, execution: 30, verification: 30, access: 30 }
     seeds: 1..1
+    pipeline: *light
+    processing: *quick
     upgrade-study: *upgrade
 
   - name: check-healthy-750
@@ -121,4 +133,6 @@ scenarios:
     profile: mainnet-2026
     nodes: { consensus: 25, collection: 12, execution: 18, verification: 25, access: 20 }
     seeds: 1..2
+    pipeline: *light
+    processing: *quick
     upgrade-study: *upgrade

@@ -59,7 +59,8 @@ export const studies = [
   ...of(`${LIBRARY}/later-processing.yaml`, ['history-at-height'], { metrics: ['history-wrong'] }),
   ...of(`${LIBRARY}/scripts.yaml`, ['before-the-beacon', 'own-version-passed-over'], { metrics: ['scripts-wrong'] }),
   ...of('Scenarios/Evidence/Validation/hcu-record.yaml',
-    ['spread', 'service', 'guide', 'guide-service', 'emergency', 'no-approvals'], { metrics: ['execution-paused'] }),
+    ['default', 'default-service', 'spread', 'service', 'guide', 'guide-service', 'emergency', 'no-approvals'],
+    { metrics: ['execution-paused'] }),
 
   ...of(`${STUDIES}/no-new-software.yaml`, ['stress', 'flags-alone'], { flags, files }),
   ...of(`${STUDIES}/no-new-software.yaml`, ['consensus-offline', 'collectors-offline'],

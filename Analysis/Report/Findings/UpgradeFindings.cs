@@ -34,14 +34,6 @@ internal static class UpgradeFindings
     public static IEnumerable<Occurrence> Sporks(ScenarioResult result) =>
         InArms(result, arm => arm.Recovery?.Sporks ?? 0);
 
-    /// <summary>
-    /// Finds arms whose verification nodes stop at the upgrade height. Skips arms that the report already marks as not
-    /// in flow-go.
-    /// </summary>
-    public static IEnumerable<Occurrence> StoppingVerifiers(ScenarioResult result) =>
-        result.Divergence?.PlannedActivation is null && result.RareCause is null ? []
-            : InArms(result, arm => arm is { HasStoppingVerifiers: true, Drawback: null } ? arm.Runs : 0);
-
     public static IEnumerable<Occurrence> Divergences(ScenarioResult result) =>
     [
         .. ProblemFindings.Where(result, ProblemKind.Divergence).Select(problem => ProblemFindings.Of(problem) with

@@ -63,6 +63,7 @@ internal static class BoundText
         UnknownCause.UnfinishedRollout => "the rollout was unfinished",
         UnknownCause.UnjudgedSchedule => "too few undisturbed views to judge the schedule",
         UnknownCause.Compression => "time compression hides the value",
+        UnknownCause.OlderBackups => "the backups are older than the run",
         UnknownCause.NotMeasured => "not measured",
         UnknownCause.ZeroReference => "the reference's value is 0",
         UnknownCause.NeverSettles => NeverSettles,
@@ -100,6 +101,8 @@ internal static class BoundText
         UnknownCause.UnfinishedRollout => "lengthen the runs, until the rollout is over",
         UnknownCause.UnjudgedSchedule => "run for 100 views after the last change or fault, and any catching up",
         UnknownCause.Compression => CompressionText.Remedy,
+        UnknownCause.OlderBackups =>
+            "write younger backups, or a longer 'over' and rarer restores, so that time can be compressed",
         UnknownCause.NotMeasured => "lengthen the runs, until they include what the metric measures",
         UnknownCause.ZeroReference => "write the bound in the metric's unit instead of a percentage",
         UnknownCause.NeverSettles =>

@@ -251,8 +251,6 @@ internal sealed class ArmText(ScenarioResult result)
         if (place <= SetPlace.Unbeaten && SealsOrWorse(decision) is { } choice)
             yield return $"{DecisionLine.InFlowGo}{choice}.";
         else yield return new DecisionLine(result, decision, names) { IsInFlowGo = true }.Text();
-        if (place <= SetPlace.Unbeaten && divergence.Arms.Any(arm => arm.Set == best && arm.HasStoppingVerifiers))
-            yield return "That assumes that verification nodes stop at the height, which flow-go leaves to operators.";
     }
 
     private IEnumerable<Prose> Notes(SweepTable? sweep)

@@ -24,8 +24,7 @@ internal sealed class DowntimeText(ScenarioResult result)
 
     /// <summary>Whether downtime is the only primary metric, and only some arms need changes to flow-go.</summary>
     public bool AsksAboutToday => result.PrimaryMetrics is [var only] && only == Metric
-        && result.IsInFlowGo(Best) && !result.Sets.All(result.IsInFlowGo)
-        && !result.Divergence!.Arms.Any(arm => arm.HasStoppingVerifiers && result.IsInFlowGo(arm.Set));
+        && result.IsInFlowGo(Best) && !result.Sets.All(result.IsInFlowGo);
 
     /// <summary>The arms that such an answer may favour: the best, and those that only a failure holds back.</summary>
     public string[] Favoured() =>

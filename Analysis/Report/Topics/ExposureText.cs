@@ -94,7 +94,9 @@ internal static class ExposureText
                 + $"the longer the network runs. The counts hold only for {observed}.";
         }
 
-        if (arms.Any(arm => arm is { IsSplit: true, OutlastsWindow: true }))
+        if (rates.Arms.Any(arm => arm.HasOlderBackups))
+            yield return "The backups are older than the runs, so only the calculated risk uses their whole age.";
+        else if (arms.Any(arm => arm is { IsSplit: true, OutlastsWindow: true }))
             yield return $"Starts outside {observed} are exposed too; a longer 'divergence-window' counts them.";
     }
 

@@ -214,6 +214,8 @@ internal sealed class OutcomeAnswer
         if (result.Divergence?.Arms is not { } arms || arms.Any(arm => arm.ForkedRuns > 0)) return null;
         if (arms.Any(arm => arm.RunsWithDivergence.Events + arm.NodesOutsideWindow > 0)) return null;
         if (arms.Any(arm => arm.Unobserved > 0)) return "it is unknown whether nodes diverge, as some had not returned";
+        if (arms.Any(arm => arm.HasOlderBackups))
+            return "it is unknown whether nodes diverge, as the backups are older than the runs";
         if (arms.Any(arm => arm.Halts.Count > 0)) return "no node diverged before the halt";
         return plan.Unfinished is [] ? "no node diverged" : "no node had diverged yet";
     }

@@ -8,6 +8,7 @@ scenarios:
     profile: mainnet-2025
     network: { broadcast: direct }
     pipeline: { workload: { rate: 0.5 }, switches: { ledger: service } }
+    processing: { load-state: 8s }   # a restored node must be back within the run
     epoch: { views: 400, target-view-time: 800ms }
     protocol:
       staking-views: 150
@@ -30,10 +31,12 @@ scenarios:
       strategy: { name: hcu, verifiers: like-execution }
       releases: [ { image: new, at: 0s } ]
       rollouts:
-        - { image: new, of: { role: consensus }, from: 240s, window: 40s, max-offline: 25%,
+        - { image: new, of: { role: consensus }, from: 240s, window: 40s, max-offline: 25%, wait-for: started,
             waves: &waves [ { share: 25%, soak: 20s }, { share: 40%, soak: 20s }, { rest: true } ] }
-        - { image: new, of: { role: collection }, from: 240s, window: 40s, max-offline: 25%, waves: *waves }
-        - { image: new, of: { role: access }, from: 240s, window: 40s, max-offline: 25%, waves: *waves }
+        - { image: new, of: { role: collection }, from: 240s, window: 40s, max-offline: 25%, wait-for: started,
+            waves: *waves }
+        - { image: new, of: { role: access }, from: 240s, window: 40s, max-offline: 25%, wait-for: started,
+            waves: *waves }
       mistakes:
         - { act: restore-backup, of: { role: execution, count: 1 }, at: 520s, backup: 350s, image: new }
         - { act: restore-backup, of: { role: verification, count: 1 }, at: 520s, backup: 350s, image: new }

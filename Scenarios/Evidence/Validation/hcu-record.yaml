@@ -4,6 +4,7 @@
 # several are tried. Each set is named after its share.
 #
 # Scale: mainnet's five execution nodes of February 2026, 12 verification nodes, and just enough other nodes.
+# All scenarios have 0.5 transactions per second.
 format: 2
 scenarios:
   # Until 2026-02-13, execution paused for about 8 min. The swap delay stands for that whole pause. All verifiers are
@@ -13,11 +14,12 @@ scenarios:
     question: How often does an HCU halt if verifiers restart within 5 min of the height?
     profile: mainnet-2026
     nodes: &nodes { consensus: 4, collection: 1, execution: 5, verification: 12, access: 1 }
+    pipeline: &load { workload: &light { rate: 0.5 } }
     seeds: 1..36
     divergence-window: 20s..900s
     upgrade-study: &long-pause
       strategies: [hcu]
-      verifiers: by-operator
+      verifier-restarts: &spread { before: 5m, after: 5m }
       operators: { swap-delay: 8m }
     sets: &shares
       - &rare { name: 0.01%, upgrade-study: { change: { chunks-affected: 0.01% } } }
@@ -35,8 +37,24 @@ scenarios:
     question: How often if verifiers restart within 5 min of the height, and execution pauses for seconds?
     profile: mainnet-2026
     nodes: *nodes
+    pipeline: *load
     seeds: 1..20
-    upgrade-study: { strategies: [hcu], verifiers: by-operator, operators: { swap-delay: 0s } }
+    upgrade-study: { strategies: [hcu], verifier-restarts: *spread, operators: { swap-delay: 0s } }
+    sets: [ *usual ]
+
+  # A study's default: each verifier restarts between the height and its own swap delay.
+  - <<: *planned
+    name: default
+    question: How often if verifiers restart while execution pauses for 8 min?
+    upgrade-study: { strategies: [hcu], operators: { swap-delay: 8m } }
+    sets: [ *usual ]
+  - name: default-service
+    question: And with a study's default swap delay of 20 s?
+    profile: mainnet-2026
+    nodes: *nodes
+    pipeline: *load
+    seeds: 1..36
+    upgrade-study: { strategies: [hcu] }
     sets: [ *usual ]
 
   # Flow's guide upgrades only execution and verification nodes, and no verifier before the height.
@@ -45,6 +63,7 @@ scenarios:
     question: How often if verifiers restart within 5 min after the height?
     profile: mainnet-2026
     nodes: *nodes
+    pipeline: *load
     seeds: 1..20
     upgrade-study: &by-guide
       <<: *long-pause
@@ -62,15 +81,15 @@ scenarios:
     question: How often if one execution node is early and one verification node is outdated?
     profile: mainnet-2026
     nodes: *nodes
-    pipeline: { switches: { fork-rule: pre-fix } }
+    pipeline: { workload: *light, switches: { fork-rule: pre-fix } }
     seeds: 1..16
     upgrade-study: &early
       strategies: [hcu]
-      verifiers: by-operator
+      verifier-restarts: *spread
       early: { execution: 1 }
       outdated: { verification: 1 }
     sets: *shares
-  # The share and all response times are the study's defaults. Only some runs have conflicting seals.
+  # The share and the runbook's times are the study's defaults. Only some runs have conflicting seals.
   - <<: *february
     name: outage
     question: How long does that outage last if operators follow the runbook?
@@ -82,20 +101,22 @@ scenarios:
   - <<: *planned
     name: emergency
     question: How often does an HCU halt if one consensus node has emergency sealing?
-    pipeline: { switches: { emergency-sealing: &one { role: consensus, count: 1 } } }
+    pipeline: { workload: *light, switches: { emergency-sealing: &one { role: consensus, count: 1 } } }
     sets: [ *usual ]
   - <<: *february
     name: emergency-early
     question: And if one execution node is early and one verification node is outdated?
-    pipeline: { switches: { fork-rule: pre-fix, emergency-sealing: *one } }
+    pipeline: { workload: *light, switches: { fork-rule: pre-fix, emergency-sealing: *one } }
     sets: [ *usual ]
   - <<: *planned
     name: no-approvals
     question: How often does an HCU halt if one of four consensus nodes requires no approvals?
-    pipeline: { node-switches: &no-approvals [ { of: *one, switches: { required-construction-seal-approvals: 0 } } ] }
+    pipeline:
+      workload: *light
+      node-switches: &no-approvals [ { of: *one, switches: { required-construction-seal-approvals: 0 } } ]
     sets: [ *usual ]
   - <<: *february
     name: no-approvals-early
     question: And if one execution node is early and one verification node is outdated?
-    pipeline: { switches: { fork-rule: pre-fix }, node-switches: *no-approvals }
+    pipeline: { workload: *light, switches: { fork-rule: pre-fix }, node-switches: *no-approvals }
     sets: [ *usual ]

@@ -1,4 +1,4 @@
-# Not in flow-go: verification nodes stop at the height of an HCU (a study's default, 'verifiers: like-execution').
+# Not in flow-go: verification nodes stop at the height of an HCU ('verifiers: like-execution').
 #
 # A check of time compression against a closed form. Under hcu, execution nodes run the release's bug for the 1.5 hours
 # from activation to the end of the window: 6,750 system chunks and about 540 collections. The share of runs in which
@@ -12,6 +12,7 @@ x-base: &base
   seeds: 1..60
 x-study: &study
   strategies: [hcu]
+  verifiers: like-execution
   change: { chunks-affected: 0%, bug: { chunks-affected: 0.01% } }
   rollout: { waves: 1, over: 3h }
 scenarios:

@@ -23,11 +23,15 @@ scenarios:
       - &drain { name: drain, upgrade-study: { drain: { window: 1m } } }
       - { name: protocol-version, upgrade-study: { strategies: [protocol-version] } }
       - { name: staggered, upgrade-study: { strategies: [rolling], rollout: { waves: 7, over: 4m } } }
-      - { name: short-canary, upgrade-study: { strategies: [rolling], rollout: { canary: { soak: 10s } } } }
-      - { name: long-canary, upgrade-study: { strategies: [rolling], rollout: { canary: { soak: 5m } } } }
+      - name: short-canary
+        upgrade-study: { strategies: [rolling], rollout: { canary: { soak: 10s }, wait-for: started } }
+      - name: long-canary
+        upgrade-study: { strategies: [rolling], rollout: { canary: { soak: 5m }, wait-for: started } }
       - &combined
         name: combined
-        upgrade-study: { strategies: [rolling], rollout: &careful { waves: 7, over: 4m, canary: { soak: 5m } } }
+        upgrade-study:
+          strategies: [rolling]
+          rollout: &careful { waves: 7, over: 4m, canary: { soak: 5m }, wait-for: started }
 
   # Run this with '--set guide'. The other sets only give it the schedule of 'plans', which follows from that
   # scenario's drain, its longest plan and its bugs' longest memory.

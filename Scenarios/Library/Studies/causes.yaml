@@ -16,7 +16,6 @@ scenarios:
     upgrade-study:
       strategies: [hcu]
       change: { chunks-affected: 2% }
-      verifiers: by-operator
       verifier-restarts: { before: 0s, after: 10s }
       early: { execution: 1, before: 2m }
   - <<: *base
@@ -31,7 +30,6 @@ scenarios:
     upgrade-study:
       strategies: [hcu]
       change: { chunks-affected: 0%, bug: { chunks-affected: 2%, effect: random-result } }
-      verifiers: by-operator
   - <<: *base
     name: stale-cache
     question: What if a cached program gives another result than a freshly loaded one?

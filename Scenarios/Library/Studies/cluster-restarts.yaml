@@ -15,7 +15,7 @@ scenarios:
         - &old { name: old, version: 0.50.0 }
         - { name: new, version: 0.50.0, flags: --hotstuff-proposal-duration=100ms }
       operators: { downtime: 10s }
-      rollouts: [ &each { image: new, of: { role: collection }, from: 20s, max-offline: 1% } ]
+      rollouts: [ &each { image: new, of: { role: collection }, from: 20s, max-offline: 1%, wait-for: started } ]
     may-halt: true
     decides: [collection-outage]
     seeds: 101..160

@@ -11,7 +11,6 @@ scenarios:
     upgrade-study:
       strategies: [hcu]
       change: { chunks-affected: 1%, release: patch }
-      verifiers: by-operator
       verifier-restarts: { before: 0s, after: 10s }
       recovery: { diagnosis: 40m }
     conditions:
@@ -31,7 +30,6 @@ scenarios:
     upgrade-study:
       strategies: [hcu]
       change: { chunks-affected: 0.1%, release: patch }
-      verifiers: by-operator
       verifier-restarts: { before: 0s, after: 10s }
       recovery: { diagnosis: 40m }
     conditions:
@@ -51,7 +49,6 @@ scenarios:
     upgrade-study:
       strategies: [hcu]
       change: { chunks-affected: 0.01%, release: patch }
-      verifiers: by-operator
       verifier-restarts: { before: 0s, after: 10s }
       recovery: { diagnosis: 40m }
     conditions:

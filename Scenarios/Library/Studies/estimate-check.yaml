@@ -14,9 +14,11 @@ scenarios:
     pipeline: &idle { workload: { rate: 0.01 } }
     epoch: &slow { target-view-time: 2400ms }
     parameters: &patient { hotstuff-min-timeout: 3s, cruise-ctl-max-view-duration: 2700ms }
+    processing: &quick { load-state: 8s }   # the estimate assumes that nodes are seldom offline
     seeds: 101..160
     upgrade-study:
       strategies: [hcu]
+      verifiers: like-execution
       change: { chunks-affected: 0.0055% }
       rollout: { over: 2d }
       restores: { every: 4d, backup-age: 1d }
@@ -30,9 +32,11 @@ scenarios:
     pipeline: *idle
     epoch: *slow
     parameters: *patient
+    processing: *quick
     seeds: 201..260
     upgrade-study:
       strategies: [hcu]
+      verifiers: like-execution
       change: { chunks-affected: 0.002% }
       rollout: { over: 2d }
       restarts: { every: 10d }
@@ -50,6 +54,7 @@ scenarios:
     seeds: 301..360
     upgrade-study:
       strategies: [hcu]
+      verifiers: like-execution
       change: { chunks-affected: 0.01% }
       rollout: { over: 2d, staged: 1d }
       restarts: { every: 5d }
@@ -66,6 +71,7 @@ scenarios:
     seeds: 401..460
     upgrade-study:
       strategies: [hcu]
+      verifiers: like-execution
       change: { chunks-affected: 0.002% }
       rollout: { over: 1d }
       joiners: { share: 30%, on-old-image: 0% }
@@ -79,9 +85,11 @@ scenarios:
     pipeline: *idle
     epoch: *slow
     parameters: *patient
+    processing: *quick
     seeds: 501..560
     upgrade-study:
       strategies: [hcu]
+      verifiers: like-execution
       change: { chunks-affected: 0.02% }
       rollout: { over: 12h, across: epoch-switchover, staged: 6h }
       restarts: { every: 4d }
@@ -97,9 +105,11 @@ scenarios:
     pipeline: { workload: { rate: 1.6 } }
     epoch: *slow
     parameters: *patient
+    processing: *quick
     seeds: 601..660
     upgrade-study:
       strategies: [hcu]
+      verifiers: like-execution
       change: { chunks-affected: 0.001% }
       rollout: { waves: 1, over: 1d }
       restores: { every: 2d, backup-age: 1d }
@@ -111,9 +121,12 @@ scenarios:
     profile: mainnet-2026
     nodes: &five { consensus: 4, collection: 1, execution: 5, verification: 3, access: 1 }
     network: *direct
+    processing: *quick
+    pipeline: &light { workload: { rate: 0.5 } }
     seeds: 701..760
     upgrade-study:
       strategies: [hcu]
+      verifiers: like-execution
       change: { chunks-affected: 100% }
       rollout: { waves: 1, over: 1m }
       restores: { every: 10m, backup-age: 2m }
@@ -123,9 +136,12 @@ scenarios:
     profile: mainnet-2026
     nodes: *seven
     network: *direct
+    processing: *quick
+    pipeline: *light
     seeds: 801..860
     upgrade-study:
       strategies: [hcu]
+      verifiers: like-execution
       change: { chunks-affected: 0.3% }
       rollout: { over: 3m }
       restores: { every: 8m, backup-age: 1m..4m }
@@ -135,9 +151,11 @@ scenarios:
     profile: mainnet-2026
     nodes: *five
     network: *direct
+    pipeline: *light
     seeds: 901..960
     upgrade-study:
       strategies: [hcu]
+      verifiers: like-execution
       change: { chunks-affected: 2% }
       rollout: { waves: 2, over: 2m, staged: 90s }
       restarts: { every: 10m }
@@ -147,9 +165,12 @@ scenarios:
     profile: mainnet-2026
     nodes: *with-joiners
     network: *direct
+    processing: *quick
+    pipeline: *light
     seeds: 1001..1060
     upgrade-study:
       strategies: [hcu]
+      verifiers: like-execution
       change: { chunks-affected: 1%, difference: events }
       rollout: { waves: 1, over: 1m }
       restores: { every: 20m, backup-age: 2m }
@@ -160,6 +181,8 @@ scenarios:
     profile: mainnet-2026
     nodes: *seven
     network: *direct
+    processing: *quick
+    pipeline: *light
     seeds: 1101..1160
     upgrade-study:
       strategies: [hcu]
@@ -175,9 +198,12 @@ scenarios:
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 1, execution: 10, verification: 3, access: 1 }
     network: *direct
+    processing: *quick
+    pipeline: *light
     seeds: 1201..1260
     upgrade-study:
       strategies: [hcu]
+      verifiers: like-execution
       change: { chunks-affected: 5% }
       rollout: { waves: 1, over: 3m }
       restores: { every: 10m, backup-age: 3m }

@@ -8,21 +8,20 @@ scenarios:
     question: How often do rolling or rejoining execution nodes diverge among 520 nodes?
     profile: mainnet-2026
     nodes: { consensus: 100, collection: 100, execution: 100, verification: 100, access: 120 }
-    pipeline: { clusters: 4, workload: { rate: 1.6 } }
+    pipeline: { clusters: 4 }
     seeds: 1..16
     decides: [diverged-per-rejoin, diverged-per-node-upgrade, halted]
     upgrade-study:
       strategies: [hcu]
       change: { chunks-affected: 0.5% }
-      rollout: { over: 3m, max-offline: 8% }
-      verifiers: by-operator
+      rollout: { over: 3m, max-offline: 8%, wait-for: started }
       drain: { window: 10s }
       observe: 90s
     sets:
       - name: hcu
         description: a node misses the 2 min before an agreed height, and catches up on its old software
         upgrade-study:
-          restarts: { every: upgrade, for: 2m, of: { role: execution, count: 1 }, returns-with: image-on-disk }
+          restarts: { every: upgrade, for: 2m, of: { role: execution, count: 1 } }
       - name: hcu-mistake
         description: the same node is upgraded before it catches up
         upgrade-study:

@@ -6,6 +6,7 @@ scenarios:
     question: Is it safe to upgrade the consensus nodes across a switchover, if some operators are a day late?
     profile: mainnet-2026
     nodes: { collection: 1, execution: 2, verification: 3, access: 1 }
+    pipeline: &light { workload: { rate: 0.5 } }   # consensus stays live or not at any load
     seeds: 1..2
     upgrade-study:
       change: { chunks-affected: 0% }
@@ -20,6 +21,7 @@ scenarios:
     question: How many operators may miss a protocol version by 10 minutes, also if 9 nodes are offline already?
     profile: mainnet-2026
     nodes: { collection: 1, execution: 2, verification: 3, access: 1 }
+    pipeline: *light
     seeds: 1..2
     upgrade-study:
       strategies: [protocol-version]
@@ -33,6 +35,7 @@ scenarios:
     question: How many consensus nodes may restart during the DKG, also if 9 nodes are offline already?
     profile: mainnet-2026
     nodes: { collection: 1, execution: 2, verification: 3, access: 1 }
+    pipeline: *light
     seeds: 1..2
     upgrade-study:
       strategies: [rolling]
@@ -46,6 +49,7 @@ scenarios:
     question: May 15% of the nodes of every role miss a protocol version by an hour?
     profile: mainnet-2026
     nodes: { access: 1 }
+    pipeline: *light
     seeds: 1..2
     upgrade-study:
       strategies: [protocol-version]

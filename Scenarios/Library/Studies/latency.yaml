@@ -208,6 +208,7 @@ scenarios:
     question: Can building late ship node by node?
     profile: mainnet-2026
     nodes: { consensus: 20, collection: 2, execution: 3, verification: 3, access: 1 }
+    pipeline: { workload: { rate: 0.5 } }   # the rule concerns consensus alone
     seeds: 1..20
     upgrade-study: { strategies: [rolling], change: { rules: *late } }
 

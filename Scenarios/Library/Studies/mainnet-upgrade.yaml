@@ -1,4 +1,4 @@
-# Not in flow-go: verification nodes stop at the height of an HCU (a study's default, 'verifiers: like-execution'); one
+# Not in flow-go: verification nodes stop at the height of an HCU ('verifiers: like-execution'); one
 # set adds a 'max-version'.
 #
 # An upgrade of mainnet at real durations: a two-day rollout across an epoch switchover. FlowSim compresses operator
@@ -12,10 +12,10 @@ scenarios:
     question: Under which strategy do the fewest execution nodes diverge in a two-day upgrade of mainnet?
     profile: mainnet-2026
     nodes: &reduced { consensus: 8, collection: 2, access: 2 }
-    pipeline: &load { workload: { rate: 1.6 } }   # the profile's rate; the number of affected chunks grows with it
     seeds: 1..150
     upgrade-study:
       strategies: [hcu]
+      verifiers: like-execution
       change: &change { chunks-affected: 0.001% }   # about two affected chunks a day
       rollout: &rollout { waves: [25%, 40%, rest], over: 2d, across: epoch-switchover }
       restarts: &restarts { every: 10d }
@@ -37,10 +37,10 @@ scenarios:
     question: How likely is a halt in a two-day height-coordinated upgrade of mainnet?
     profile: mainnet-2026
     nodes: *reduced
-    pipeline: *load
     seeds: 1..30
     upgrade-study:
       strategies: [hcu]
+      verifiers: like-execution
       change: *change
       rollout: *rollout
       restarts: *restarts
@@ -53,10 +53,10 @@ scenarios:
   - name: mainnet-upgrade
     question: How often do nodes diverge in a two-day upgrade of mainnet?
     profile: mainnet-2026
-    pipeline: *load
     seeds: 1..3
     upgrade-study:
       strategies: [hcu, protocol-version, rolling]
+      verifiers: like-execution
       change: *change
       rollout: *rollout
       restarts: *restarts

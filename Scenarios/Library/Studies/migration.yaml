@@ -52,7 +52,8 @@ scenarios:
                 behaviours: [ { name: former, sensitivity: 1 } ]
             strategy: { name: protocol-version }
             initial: [ { image: old, of: { role: execution } } ]
-            rollouts: &two-at-a-time [ { image: new, of: { role: execution }, from: 10s, max-offline: 40% } ]
+            rollouts: &two-at-a-time
+              - { image: new, of: { role: execution }, from: 10s, max-offline: 40%, wait-for: started }
         - name: rolling
           upgrade:
             images: [ { name: old, version: 0.41.0 }, { name: new, version: 0.41.1, schema: 1 } ]

@@ -105,6 +105,6 @@ scenarios:
       - name: with-flags
         upgrade:
           rollouts: &no-wait
-            - { image: new, of: { role: collection }, from: 40s, max-offline: 1% }
-            - { image: new, of: { role: verification }, from: 40s, max-offline: 1% }
+            - { image: new, of: { role: collection }, from: 40s, max-offline: 1%, wait-for: started }
+            - { image: new, of: { role: verification }, from: 40s, max-offline: 1%, wait-for: started }
       - { name: restarts-only, upgrade: { images: [ *old, { name: new, version: 0.50.0 } ], rollouts: *no-wait } }

@@ -1,4 +1,4 @@
-# Not in flow-go: verification nodes stop at the height of an HCU (a study's default, 'verifiers: like-execution').
+# Not in flow-go: verification nodes stop at the height of an HCU ('verifiers: like-execution').
 #
 # The risk per upgrade from a rare event: each node is restored from a backup once in 75 days. See docs/rare-causes.md.
 #
@@ -12,9 +12,12 @@ scenarios:
     question: How likely is it that a restored execution node diverges during an upgrade?
     profile: mainnet-2025
     nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }
+    pipeline: { workload: { rate: 0.5 }, switches: { ledger: service } }
+    processing: { load-state: 8s }   # keeps the runs short; the risk does not depend on it
     seeds: 1..60
     upgrade-study:
       strategies: [hcu, protocol-version, rolling]
+      verifiers: like-execution
       change: { chunks-affected: 100% }
       rollout: { waves: 1, over: 1m }
       restores: { every: 1800h, backup-age: 3m }

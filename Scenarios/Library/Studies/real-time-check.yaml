@@ -5,6 +5,7 @@ x-base: &base
   profile: mainnet-2026
   nodes: { consensus: 4, collection: 1, execution: 4, verification: 4, access: 1 }
   pipeline: { workload: { rate: 0.1 } }
+  processing: { load-state: 8s }    # the same at both factors
   epoch: { target-view-time: 4s }   # makes the uncompressed runs affordable
   parameters: { hotstuff-min-timeout: 6s, cruise-ctl-max-view-duration: 5s }
 x-study: &study
@@ -12,7 +13,7 @@ x-study: &study
   change: { chunks-affected: 1% }
   rollout: { waves: 1, over: 6h }
   restores: { every: 12h, backup-age: 2h }
-  verifiers: by-operator
+  verifier-restarts: { before: 5m, after: 5m }
 scenarios:
-  - { <<: *base, name: around-height, seeds: 1..100, upgrade-study: { <<: *study, real-time: around-height } }
-  - { <<: *base, name: throughout, seeds: 1..50, upgrade-study: *study }
+  - { <<: *base, name: around-height, seeds: 1..100, upgrade-study: *study }
+  - { <<: *base, name: throughout, seeds: 1..50, upgrade-study: { <<: *study, time-compression: 1 } }

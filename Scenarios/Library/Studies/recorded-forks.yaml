@@ -17,12 +17,12 @@ scenarios:
     question: What happens if two execution nodes get a breaking patch release early?
     profile: mainnet-2026
     nodes: &nodes { consensus: 5, collection: 1, execution: 5, verification: 12, access: 1 }
-    pipeline: &pipeline { switches: { fork-rule: pre-fix } }
+    pipeline: &pipeline { switches: { fork-rule: pre-fix }, workload: { rate: 0.5 } }
     seeds: 1..10
     upgrade-study:
       strategies: [hcu]
       change: { chunks-affected: 2%, release: patch }
-      verifiers: by-operator
+      verifier-restarts: { before: 5m, after: 5m }
       early: { execution: 2 }
       recovery: runbook
   - name: february-2026
@@ -34,7 +34,7 @@ scenarios:
     upgrade-study:
       strategies: [hcu]
       change: { chunks-affected: 2% }
-      verifiers: by-operator
+      verifier-restarts: { before: 5m, after: 5m }
       early: { execution: 1 }
       outdated: { verification: 1 }
       recovery: runbook

@@ -13,5 +13,6 @@ scenarios:
     sweep: { chunks-affected: [0.0001%, 0.001%, 0.01%] }
     upgrade-study:
       strategies: [hcu]
+      verifiers: like-execution
       rollout: { roles: execution-and-verification, over: 1d }
       restores: { every: 2d, backup-age: 1h..1d }

@@ -86,6 +86,7 @@ scenarios:
     question: Can early finality ship node by node?
     profile: mainnet-2026
     nodes: &small { consensus: 20, collection: 2, execution: 3, verification: 3, access: 1 }
+    pipeline: &light { workload: { rate: 0.5 } }   # the rules concern consensus alone
     seeds: 1..20
     upgrade-study: { change: { rules: { broadcast-qc: true, finalize-on-qc: true } } }
 
@@ -93,5 +94,6 @@ scenarios:
     question: Can leader reputation ship node by node?
     profile: mainnet-2026
     nodes: *small
+    pipeline: *light
     seeds: 1..20
     upgrade-study: { change: { rules: { leaders: reputation } } }

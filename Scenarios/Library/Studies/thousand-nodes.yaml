@@ -37,10 +37,12 @@ scenarios:
       strategy: { name: hcu, verifiers: like-execution }
       releases: [ { image: new, at: 0s } ]
       rollouts:
-        - { image: new, of: { role: consensus }, from: 145s, window: 10s, max-offline: 20%,
+        - { image: new, of: { role: consensus }, from: 145s, window: 10s, max-offline: 20%, wait-for: started,
             waves: &waves [ { share: 10%, soak: 5s }, { share: 40%, soak: 5s }, { rest: true } ] }
-        - { image: new, of: { role: collection }, from: 145s, window: 10s, max-offline: 20%, waves: *waves }
-        - { image: new, of: { role: access }, from: 145s, window: 10s, max-offline: 20%, waves: *waves }
+        - { image: new, of: { role: collection }, from: 145s, window: 10s, max-offline: 20%, wait-for: started,
+            waves: *waves }
+        - { image: new, of: { role: access }, from: 145s, window: 10s, max-offline: 20%, wait-for: started,
+            waves: *waves }
       operators: { downtime: 5s, swap-delay: 5s }
     seeds: 1
     duration: { time: 310s }

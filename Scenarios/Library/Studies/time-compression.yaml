@@ -1,4 +1,4 @@
-# Not in flow-go: verification nodes stop at the height of an HCU (a study's default, 'verifiers: like-execution').
+# Not in flow-go: verification nodes stop at the height of an HCU ('verifiers: like-execution').
 #
 # Does time compression change divergence rates? The same two-hour rollout at factors 1, 5 and 20, with the study's
 # short downtimes and with the defaults of an 'upgrade' section. See docs/evidence.md.
@@ -12,13 +12,15 @@ scenarios:
     question: &question Does time compression change divergence rates?
     profile: mainnet-2025
     nodes: &nodes { consensus: 4, collection: 3, execution: 5, verification: 4, access: 1 }
-    pipeline: &pipeline { workload: { rate: 0.01 } }
+    pipeline: &pipeline { workload: { rate: 0.01 }, switches: { ledger: service } }
+    processing: &quick { load-state: 8s }   # the same at all factors
     epoch: &epoch { target-view-time: 2400ms }
     parameters: &parameters { hotstuff-min-timeout: 3s, cruise-ctl-max-view-duration: 2700ms }
     network: &network { broadcast: direct }
     seeds: &seeds 1..100
     upgrade-study:
       strategies: &strategies [hcu, rolling]
+      verifiers: like-execution
       change: &change { chunks-affected: 0.05% }
       rollout: &rollout { over: 2h, staged: 1h }
       restarts: &restarts { every: 10h }
@@ -30,12 +32,14 @@ scenarios:
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
+    processing: *quick
     epoch: *epoch
     parameters: *parameters
     network: *network
     seeds: *seeds
     upgrade-study:
       strategies: *strategies
+      verifiers: like-execution
       change: *change
       rollout: *rollout
       restarts: *restarts
@@ -47,12 +51,14 @@ scenarios:
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
+    processing: *quick
     epoch: *epoch
     parameters: *parameters
     network: *network
     seeds: *seeds
     upgrade-study:
       strategies: *strategies
+      verifiers: like-execution
       change: *change
       rollout: *rollout
       restarts: *restarts
@@ -64,12 +70,14 @@ scenarios:
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
+    processing: *quick
     epoch: *epoch
     parameters: *parameters
     network: *network
     seeds: *seeds
     upgrade-study:
       strategies: *strategies
+      verifiers: like-execution
       change: *change
       rollout: *rollout
       restarts: *restarts
@@ -83,12 +91,14 @@ scenarios:
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
+    processing: *quick
     epoch: *epoch
     parameters: *parameters
     network: *network
     seeds: *seeds
     upgrade-study:
       strategies: *strategies
+      verifiers: like-execution
       change: *change
       rollout: *rollout
       restarts: *restarts
@@ -100,12 +110,14 @@ scenarios:
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
+    processing: *quick
     epoch: *epoch
     parameters: *parameters
     network: *network
     seeds: *seeds
     upgrade-study:
       strategies: *strategies
+      verifiers: like-execution
       change: *change
       rollout: *rollout
       restarts: *restarts

@@ -15,6 +15,4 @@ scenarios:
       restores: { every: 30d, backup-age: 1d }
       joiners: { share: 5%, on-old-image: 50% }
       operators: { downtime: 10s, swap-delay: 0s }
-      verifiers: by-operator
       verifier-restarts: { before: 0s, after: 10s }
-      real-time: around-height

@@ -33,6 +33,7 @@ scenarios:
     name: restores
     question: Does the risk of an exposed start depend on approvals?
     nodes: { consensus: 4, collection: 1, execution: 10, verification: 3, access: 1 }
+    processing: { load-state: 8s }   # with restores this frequent, 10 min would leave few nodes to seal
     decides: [diverged-per-exposed-start]
     upgrade-study: { <<: *release, restores: { every: 15m, backup-age: 2m } }
     sets: [ { name: hcu } ]
@@ -93,7 +94,7 @@ scenarios:
     name: canaries
     question: Do canaries contain a platform bug?
     upgrade-study: { strategies: [rolling], change: { chunks-affected: 0%, bug: *platform } }
-    sets: [ { name: long-canary, upgrade-study: { rollout: { canary: { soak: 5m } } } } ]
+    sets: [ { name: long-canary, upgrade-study: { rollout: { canary: { soak: 5m }, wait-for: started } } } ]
 
   # The next three are the halts of upgrades-beacon-flag.yaml, upgrades-compiled-height.yaml and
   # upgrades-when-ready.yaml, in runs that are long enough for emergency sealing.

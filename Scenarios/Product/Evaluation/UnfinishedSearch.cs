@@ -81,12 +81,13 @@ internal sealed class UnfinishedSearch(OnRecord records, DivergenceResult? diver
 
     /// <summary>The time from a node's stop until it can process blocks again.</summary>
     private static SimDuration Length(RunSpec spec, UnobservedNode node, ulong draw) =>
-        node.Absence.Start - node.Absence.Since + StartUp(spec, node.Spec.Role, draw);
+        node.Absence.Start - node.Absence.Since + StartUp(spec, node.Spec.Role, draw,
+            spec.MayGetNewDisk(node.Absence.Node) ? StateReload.NewDisk : StateReload.None);
 
-    private static SimDuration StartUp(RunSpec spec, Role role, ulong draw)
+    private static SimDuration StartUp(RunSpec spec, Role role, ulong draw, StateReload reload = StateReload.None)
     {
         SimDuration launch = spec.Upgrade?.StartUpAt(draw) ?? SimDuration.Zero;
-        return role is Role.Execution && spec.Pipeline is not null ? launch + spec.LongestLoad(draw) : launch;
+        return role is Role.Execution && spec.Pipeline is not null ? launch + spec.LongestLoad(draw, reload) : launch;
     }
 
     private IEnumerable<ResultProblem> TooLate(CompletedRun[] runs) =>

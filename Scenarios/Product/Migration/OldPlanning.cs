@@ -22,7 +22,7 @@ internal static class OldPlanning
     public static bool IgnoresRoleFlags => Release < new Version(0, 5, 0);
 
     /// <summary>In a scenario with <c>compressed</c>, a spork's preparation stood for its simulated length.</summary>
-    public static bool PreparesSporksInRealTime => Release < new Version(0, 13, 0);
+    public static bool PreparesSporksInRealTime => IsBefore0130;
 
     /// <summary>Studies must be planned again from their files.</summary>
     public static bool StoredNoPlans => Release < new Version(0, 5, 0);
@@ -31,14 +31,45 @@ internal static class OldPlanning
     public static bool EndsScriptsEarly => Release == new Version(0, 10, 0);
 
     /// <summary><c>access-failover</c> was <c>in-order</c>, and a written value entered every run's ID.</summary>
-    public static bool FailsOverInOrder => Release < new Version(0, 13, 0);
+    public static bool FailsOverInOrder => IsBefore0130;
 
     /// <summary>Compressed runs reported their latencies and their refused and lost transactions.</summary>
     public static bool MeasuresUnderCompression => Release < new Version(0, 13, 0);
 
     /// <summary>The <c>reference</c> of a scripted rolling upgrade was <c>specified</c>.</summary>
-    public static bool SpecifiesRollingRules => Release < new Version(0, 13, 0);
+    public static bool SpecifiesRollingRules => IsBefore0130;
 
     /// <summary><c>broadcast</c> was <c>direct</c>, except in upgrade studies and in <c>mainnet-2026</c>.</summary>
-    public static bool BroadcastsDirectly => Release < new Version(0, 13, 0);
+    public static bool BroadcastsDirectly => IsBefore0130;
+
+    /// <summary>A study's verification nodes stopped at the height.</summary>
+    public static bool StopsVerifiers => IsBefore0130;
+
+    /// <summary>How long before and after the height operators restarted them otherwise; null for today's default.
+    /// </summary>
+    public static SimDuration? VerifierRestarts => IsBefore0130 ? SimDuration.FromSeconds(300) : null;
+
+    /// <summary>Such restarts prevented time compression.</summary>
+    public static bool HasRealTimeThroughout => IsBefore0130;
+
+    /// <summary>Operators upgraded a node before it returned from its time offline.</summary>
+    public static bool ReturnsWithNewImage => IsBefore0130;
+
+    /// <summary>A rollout waited for nodes to catch up only if that was written, and no window allowed for it.
+    /// </summary>
+    public static bool WaitsOnlyForStarts => IsBefore0130;
+
+    /// <summary>A ledger service kept its state when a disk was restored, copied or lost.</summary>
+    public static bool RestoresWithoutLoading => IsBefore0130;
+
+    /// <summary>The rollout's length alone decided how old a study's backups could get.</summary>
+    public static bool CutsBackups => IsBefore0130;
+
+    /// <summary>Every outage lengthened a run after its window had closed.</summary>
+    public static bool AddsOvertimeAlways => IsBefore0130;
+
+    /// <summary>A study had its own load and ledger, which only a user's profile overrode.</summary>
+    public static bool OverridesPipeline => IsBefore0130;
+
+    private static bool IsBefore0130 => Release < new Version(0, 13, 0);
 }

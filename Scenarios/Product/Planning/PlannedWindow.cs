@@ -63,7 +63,7 @@ internal static class PlannedWindow
         {
             SimTime from = SimTime.Max(rollout.From, LateTimeOf(rollout.NotBefore?.Value ?? 0, run));
             if (rollout.AwaitsPrevious) from = SimTime.Max(from, previous);
-            SimTime end = from + LengthOf(rollout, run.Spec) + LoadTime(run.Spec).Times(LoadsInTurn(rollout, run.Spec));
+            SimTime end = from + LengthWithWaits(rollout, run.Spec);
             if (counts(rollout)) last = SimTime.Max(last, end);
             previous = end + (rollout.Waves is [.., var wave] ? wave.Soak : SimDuration.Zero);
         }
@@ -109,7 +109,7 @@ internal static class PlannedWindow
     /// </summary>
     public static SimDuration RestoreTail(RestoreRate rate) => SimDuration.Min(rate.OldestBackup, LongestRestoreTail);
 
-    public static SimDuration LongestRestoreTail => SimDuration.FromSeconds(600);
+    public static SimDuration LongestRestoreTail => OlderBackups.Young;
 
     /// <summary>The planned time of the last activation of new rules.</summary>
     public static SimTime ActivationOf(PlannedRun run) => run.Scenario.StudyActivation
@@ -137,12 +137,16 @@ internal static class PlannedWindow
         SimDuration migration =
             startUp + operators.Migrations.Select(role => Slow(role.Time)).DefaultIfEmpty().Max();
         SimDuration swap = Slow(operators.SwapDelay) + migration + load;
+        // Catching up takes up to a quarter of the loading.
+        SimDuration reload = spec.Pipeline is null || OldPlanning.RestoresWithoutLoading ? load
+            : spec.LongestLoad(NinetyNinth, StateReload.NewDisk).Times(5, 4);
         if (upgrade.Initial.Any(image => image != 0) || upgrade.Images[0].Bugs.Count > 0)
             yield return new Window(SimTime.Zero, SimTime.Zero + load);
         foreach (Rollout rollout in upgrade.Rollouts)
         {
-            yield return new Window(
-                rollout.From - rollout.Lead, rollout.From + LengthOf(rollout, spec) + Load(rollout.Nodes));
+            yield return new Window(rollout.From - rollout.Lead, rollout.From + (AllowsForWaits(rollout)
+                ? LengthWithWaits(rollout, spec)
+                : LengthOf(rollout, spec) + Load(rollout.Nodes)));
             if (rollout is { Procedure: not null, NotBefore.Value: var height })
                 yield return new Window(rollout.From, LateTimeOf(height, run) + LengthOf(rollout, spec));
         }
@@ -151,13 +155,15 @@ internal static class PlannedWindow
         {
             SimDuration down = act.Nodes.Members.ToArray().Select(node =>
                 Slow(operators.DowntimeOf(spec.Nodes[node].Role))).DefaultIfEmpty().Max();
-            yield return new Window(act.At, act.Restarts ? act.At + down + migration + Load(act.Nodes) : act.At);
+            SimDuration away = down + migration + Load(act.Nodes, act.ReplacesDisk);
+            yield return new Window(act.At, act.Restarts ? act.At + away : act.At);
         }
 
         foreach (NodeFault fault in spec.NodeFaults)
         {
             if (fault is { Effect.IsDown: true, During.Until: var back } && back != SimTime.Never)
-                yield return new Window(back, back + startUp + Load(fault.Nodes));
+                yield return new Window(
+                    back, back + startUp + Load(fault.Nodes, fault.Effect.Loses is DiskLoss.Everything));
         }
 
         if (operators.Restarts is { Lasting: { } offline } restarts)
@@ -174,7 +180,8 @@ internal static class PlannedWindow
         if (upgrade.Strategy.Spork is { } spork) yield return new Window(spork.At, spork.At + spork.Preparation + swap);
         ulong stops = (upgrade.Strategy as HeightCoordinatedUpgrade)?.Others?.Farthest ?? 0;
         SimDuration restores = operators.Restores is not { } rate ? SimDuration.Zero
-            : RestoreTail(rate) + Slow(operators.DowntimeOf(Role.Execution)) + startUp + load;
+            : RestoreTail(rate) + Slow(operators.DowntimeOf(Role.Execution)) + startUp
+                + SimDuration.Max(load, Load(rate.Nodes, hasNewDisk: true));
         foreach (ulong activation in Activations(run))
         {
             yield return new Window(PlannedLength.TimeOf(activation, run.Set),
@@ -193,8 +200,10 @@ internal static class PlannedWindow
         foreach (int epoch in spec.Nodes.Select(node => node.FirstEpoch).Where(epoch => epoch > 0).Distinct())
             yield return Joining(epoch, run, OldPlanning.IgnoresFirstEpochLength);
 
-        SimDuration Load(NodeSet nodes) =>
-            nodes.Members.ToArray().Any(node => spec.Nodes[node].Role == Role.Execution) ? load : SimDuration.Zero;
+        SimDuration Load(NodeSet nodes, bool hasNewDisk = false) =>
+            !nodes.Members.ToArray().Any(node => spec.Nodes[node].Role == Role.Execution) ? SimDuration.Zero
+            : hasNewDisk ? reload
+            : load;
     }
 
     /// <summary>When late operators are planned to return.</summary>
@@ -244,11 +253,42 @@ internal static class PlannedWindow
     private static SimDuration LoadTime(RunSpec spec) =>
         spec.Pipeline is null ? SimDuration.Zero : spec.LoadTimes.Max(Slow);
 
+    private static bool AllowsForWaits(Rollout rollout) => rollout.WaitsForCatchUp && !OldPlanning.WaitsOnlyForStarts;
+
+    /// <summary>A rollout's length with the time that its nodes need to load their state and, if it waits for that, to
+    /// catch up.</summary>
+    private static SimDuration LengthWithWaits(Rollout rollout, RunSpec spec)
+    {
+        SimDuration loading = LoadTime(spec).Times(LoadsInTurn(rollout, spec));
+        if (!AllowsForWaits(rollout)) return LengthOf(rollout, spec) + loading;
+        int turns = Turns(rollout, spec);
+        SimDuration offline = Slow(spec.Upgrade!.Operators.Downtime).Times(turns) + loading;
+        SimDuration busy = spec.Pipeline is not { Workload: var workload } ? SimDuration.Zero
+            : StudyNetwork.ExecutionTime(workload, spec.Processing, SimDuration.FromSeconds(1));
+        return LengthOf(rollout, spec) + loading + RoleWaves.Replay(offline, busy, SimDuration.FromSeconds(1))
+            + RoleWaves.Synchronization.Times(turns);
+    }
+
+    /// <summary>The most batches of a rollout's nodes that wait for each other.</summary>
+    private static int Turns(Rollout rollout, RunSpec spec)
+    {
+        int waves = int.Max(1, rollout.Waves.Count);
+        if (rollout.MaxOfflinePerMillion is not { } limit) return waves;
+        NodeSpec[] nodes = [.. rollout.Nodes.Members.ToArray().Select(node => spec.Nodes[node])];
+        return waves - 1 + nodes.Where(node => node.Weight > 0).GroupBy(node => node.Role).Select(role =>
+        {
+            NodeSpec heaviest = role.MaxBy(node => node.Weight)!;
+            int atOnce = (int)(OfflineLimit.WeightOf(heaviest, spec.Nodes, limit) / heaviest.Weight);
+            return (role.Count() + atOnce - 1) / atOnce;
+        }).DefaultIfEmpty(1).Max();
+    }
+
     /// <summary>The most execution nodes of a rollout that load their state one after another.</summary>
     private static int LoadsInTurn(Rollout rollout, RunSpec spec)
     {
         int executors = rollout.Nodes.Members.ToArray().Count(node => spec.Nodes[node].Role == Role.Execution);
         if (!rollout.WaitsForCatchUp) return int.Min(executors, 1);
+        if (AllowsForWaits(rollout)) return int.Min(executors, Turns(rollout, spec));
         return rollout.MaxOfflinePerMillion is null ? int.Min(executors, rollout.Waves.Count) : executors;
     }
 

@@ -29,8 +29,10 @@ function againstMainnet(scenario, pause) {
 function haltRisks(s) {
   s.table(['Study', 'Changed chunks', 'Verifiers restart', 'Execution pause', 'Runs that halted',
     "Mainnet's halts"], () => [
-    ['Default share and restarts', '1%', 'Up to 5 min before or after the height',
-      ...againstMainnet('spread', '8 min')],
+    ['The default HCU, with the former pause', '1%', 'Within the swap delay after the height',
+      ...againstMainnet('default', '8 min')],
+    ['The default HCU', '1%', 'The same', ...againstMainnet('default-service', '30 s')],
+    ['Spread restarts', '1%', 'Up to 5 min before or after the height', ...againstMainnet('spread', '8 min')],
     ["The same, with today's pause", '1%', 'The same', ...againstMainnet('service', '10 s')],
     ["Flow's guide, with the former pause", '1%', 'Up to 5 min after the height', ...againstMainnet('guide', '8 min')],
     ["Flow's guide, with today's pause", '1%', 'The same', ...againstMainnet('guide-service', '10 s')],

@@ -66,10 +66,11 @@ internal static partial class Applies
         use => use.Run.MayRestart(Role.Execution)));
 
     public static RunCondition WithStateLoading => WithLedger(new(
-        "the ledger is in-process, or a node may be rolled back",
+        "the ledger is in-process, or a node may be restored, lose its disk or be rolled back",
         "the ledger is a service, so execution nodes load no state",
         "write 'ledger: in-process' under 'pipeline.switches'",
-        use => HasLedger(use.Run, LedgerPlace.InProcess) || use.Run.Operations.MayRollBack));
+        use => HasLedger(use.Run, LedgerPlace.InProcess) || use.Run.Operations.MayRollBack
+            || use.Spec.Nodes.Where((_, at) => use.Spec.MayGetNewDisk(at)).Any(node => node.Role is Role.Execution)));
 
     public static RunCondition WithLedgerService => WithLedger(new("the ledger is a service",
         "the ledger is in-process", "write 'ledger: service' under 'pipeline.switches', or use 'load-state'",

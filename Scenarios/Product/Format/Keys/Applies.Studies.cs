@@ -25,15 +25,16 @@ internal static partial class Applies
             || use.Run.Governance.Any(call => call is ContractCall.SetBoundary));
 
     public static RunCondition WithTimedVerifiers => UnderHcu.And(InStudy(
-        "the study has 'verifiers: by-operator' without a 'drain' or 'procedure'",
+        "operators restart verification nodes without a 'drain' or 'procedure'",
         "verification nodes stop by themselves, or a 'drain' or 'procedure' restarts them",
         "write 'verifiers: by-operator' without those", (study, _) => study.TimesVerifiers));
 
     public static RunCondition WithCompressedRestarts => InStudy(
-        "time is compressed, and operators restart verification nodes under hcu",
+        "time may be compressed, and operators restart verification nodes under hcu",
         "no restart of verification nodes around the height could be compressed",
-        "use it with hcu, 'verifiers: by-operator' and a rollout of hours",
-        (study, use) => study.SwapsVerifiers && use.Run.Scenario.Compression is not null);
+        "use it with hcu and a rollout of hours",
+        (study, use) => study.SwapsVerifiers
+            && (use.Run.Scenario.Compression is not null || !study.IsRealAroundHeight));
 
     public static RunCondition WithEarlyNodes => InStudy("some node is early", "no node is early",
         "write 'execution: 1' or 'verification: 1' beside it", (study, _) => study.Procedure.Early is not null);

@@ -23,8 +23,8 @@ internal static class CompressionFormat
             ["anyOf"] = new JsonArray(Factor.Schema(isPartial: false), new JsonObject { ["const"] = Auto }),
         }.Also($"{Spellings.Number}[kKM]? *[xX×]+")),
         "The factor by which operator time is compressed; 1 simulates every second. Default auto: the largest factor "
-            + "that keeps downtime and detection short against the compressed intervals, and 1 for a rollout of less "
-            + "than an hour.")
+            + "that keeps downtime and detection short against the compressed intervals, and 1 unless the rollout, a "
+            + "time offline or a backup's age reaches an hour.")
     {
         SharedBecause = "a difference in their rates could then come from the factor",
         Synonyms = ["compression", "compress", "factor", "speedup", "time-scale"],
@@ -63,12 +63,17 @@ internal static class CompressionFormat
 
     /// <summary>
     /// Raises the images' shares of affected chunks, since a time-compressed chunk stands for several real ones.
-    /// A cold bug keeps its share, as its memory and the number of starts are not compressed.
+    /// A cold bug keeps its share, as its memory and the number of starts are not compressed. Restores get the factor,
+    /// which shortens their loading.
     /// </summary>
     public static WrittenUpgrade? Raised(WrittenUpgrade? upgrade, TimeCompression? compression) =>
         upgrade is null || compression is not { Factor: var factor } ? upgrade : upgrade with
         {
             RealImages = upgrade.Images,
+            WrittenOperator = upgrade.WrittenOperator is { Restores: { } restores } operators
+                && !OldPlanning.RestoresWithoutLoading
+                ? operators with { Restores = restores with { Rate = restores.Rate with { Compression = factor } } }
+                : upgrade.WrittenOperator,
             Images = [.. upgrade.Images.Select(image => image with
             {
                 Behaviours = [.. image.Behaviours.Select(entry => entry with

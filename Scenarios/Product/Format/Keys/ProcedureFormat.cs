@@ -5,16 +5,18 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>How operators upgrade a study's execution and verification nodes: by hand, early or not at all.</summary>
 internal sealed record StudyProcedure
 {
-    /// <summary>Where <c>verifiers: by-operator</c> is written; null if verification nodes stop by themselves.
-    /// </summary>
+    /// <summary>Whether operators restart the verification nodes, which otherwise stop by themselves.</summary>
+    public bool IsByOperator { get; init; }
+
+    /// <summary>Where <c>verifiers: by-operator</c> is written; null if it is not.</summary>
     public Place? ByOperatorAt { get; init; }
 
     /// <summary>Where <c>verifiers: like-execution</c> is written; null if it is not.</summary>
     public Place? SelfStopAt { get; init; }
 
     /// <summary>The period around the upgrade height in which operators restart verification nodes, in real time.
-    /// </summary>
-    public required (SimDuration Before, SimDuration After) Restarts { get; init; }
+    /// Without an end, it lasts for each node's own swap delay.</summary>
+    public required (SimDuration Before, SimDuration? After) Restarts { get; init; }
 
     /// <summary>The drain, which replaces <see cref="Restarts"/>; null for none.</summary>
     public WrittenDrain? Drain { get; init; }
@@ -24,9 +26,6 @@ internal sealed record StudyProcedure
 
     /// <summary>The value of <c>procedure-settings</c>; null for none.</summary>
     public YamlNode? OwnSettings { get; init; }
-
-    /// <summary>The warning for a restart period of which only one end is written; otherwise null.</summary>
-    public string? OpenEnd { get; init; }
 
     /// <summary>The nodes that run the new image before the height; null for none.</summary>
     public NodeCounts? Early { get; init; }
@@ -55,32 +54,33 @@ internal static class ProcedureFormat
 
     public static readonly Field<bool> Verifiers = new("verifiers", Applies.UnderHcu, Ways,
         "Under hcu. by-operator: as in flow-go, verification nodes do not stop, and their operators restart them "
-            + "around the height. like-execution: they stop at the height, which needs a change to flow-go.",
-        "like-execution")
+            + "around the height. like-execution: they stop at the height, which needs a change to flow-go. "
+            + "That is the default only with 'max-version', which needs one too.", "by-operator")
     { AppliesToOrderings = true };
 
-    private static readonly SimDuration Usual = SimDuration.FromSeconds(300);
+    private static readonly SimDuration UsualLead = SimDuration.FromSeconds(300);
     private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
 
     private static readonly Field<SimDuration> Before = new("before", Applies.Always,
         Scalars.Duration(SimDuration.Zero, Month),
-        "How long before the upgrade height the period begins. ASSUMPTION.", "5m");
+        "How long before the upgrade height the period begins.", "0s");
 
     private static readonly Field<SimDuration> After = new("after", Applies.Always,
-        Scalars.Duration(SimDuration.Zero, Month), "How long after the upgrade height it ends. ASSUMPTION.", "5m");
+        Scalars.Duration(SimDuration.Zero, Month),
+        "How long after the upgrade height it ends. Default each node's own draw of 'swap-delay'. ASSUMPTION.");
 
-    private static readonly Field<(SimDuration, SimDuration)> Restarts = new("verifier-restarts",
+    private static readonly Field<(SimDuration, SimDuration?)> Restarts = new("verifier-restarts",
         Applies.WithTimedVerifiers,
-        new Section<(SimDuration, SimDuration)>("the restarts of verification nodes", [Before, After],
-            at => (at.Or(Before, Usual), at.Or(After, Usual)))
+        new Section<(SimDuration, SimDuration?)>("the restarts of verification nodes", [Before, After],
+            at => (at.Or(Before, UsualRestarts.Before), at.Has(After) ? at.Get(After) : UsualRestarts.After))
         {
             Advice = node => node is YamlScalar time && Before.Shape.Takes(time)
                 && Scalars.Short(GoDuration.Format(TypedDuration.Parse(time.Text))) is var length
                 ? $"write '{{ before: 0s, after: {length} }}' or '{{ before: {length}, after: 0s }}'"
                 : KeyHints.Empty(node) ?? "write both ends, as in '{ before: 0s, after: 10s }'",
         },
-        "With 'verifiers: by-operator', each verification node restarts with the new image at a random time in this "
-            + "period. It is real time, and never compressed.")
+        "Under hcu, each verification node restarts with the new image at a random time in this period. It is real "
+            + "time, and never compressed.")
     {
         Range = new("verifier-restarts", "the period of the verifiers' restarts", 3, Order: 10,
             RangeKind.VerifierPeriod),
@@ -99,7 +99,7 @@ internal static class ProcedureFormat
 
     private static readonly Field<(NodeCounts? Nodes, SimDuration)> Early = new("early", Applies.UnderHcu,
         StudyFormat.OrNone("{ execution: 2 }", new Section<(NodeCounts?, SimDuration)>("the early nodes",
-            [Execution, Verification, EarlyBy], at => (CountsOf(at), at.Or(EarlyBy, Usual)))),
+            [Execution, Verification, EarlyBy], at => (CountsOf(at), at.Or(EarlyBy, UsualLead)))),
         "Under hcu, nodes that run the new image before the upgrade height.", "none")
     { NoEstimateIf = early => early.Nodes is not null };
 
@@ -115,6 +115,9 @@ internal static class ProcedureFormat
         Verifiers, Restarts, DrainFormat.Key, OwnProcedureFormat.InStudy, OwnProcedureFormat.Settings, Early, Outdated,
     ];
 
+    private static (SimDuration Before, SimDuration? After) UsualRestarts =>
+        (OldPlanning.VerifierRestarts ?? SimDuration.Zero, OldPlanning.VerifierRestarts);
+
     public static StudyProcedure Of(Values study)
     {
         (NodeCounts? early, SimDuration by) = study.Or(Early, default);
@@ -126,27 +129,21 @@ internal static class ProcedureFormat
             throw idle.At.Error(DrainFormat.NeverInStudy);
         return new StudyProcedure
         {
+            IsByOperator = study.Or(Verifiers,
+                study.Or(MaxVersionFormat.InStudy, VersionCap.None) is VersionCap.None && !OldPlanning.StopsVerifiers),
             ByOperatorAt = study.Or(Verifiers, false) ? study.Node(Verifiers)!.At : null,
-            Restarts = study.Or(Restarts, (Usual, Usual)),
+            Restarts = study.Or(Restarts, UsualRestarts),
             Drain = study.Or(DrainFormat.Key, null),
             Own = study.Or(OwnProcedureFormat.InStudy, null),
             OwnSettings = study.Or(OwnProcedureFormat.Settings, []).Count > 0
                 ? study.Node(OwnProcedureFormat.Settings)
                 : null,
             SelfStopAt = study.Or(Verifiers, true) ? null : study.Node(Verifiers)!.At,
-            OpenEnd = OpenEndOf(study.Node(Restarts)),
             Early = early,
             EarlyBy = early is null ? SimDuration.Zero : by,
             Outdated = study.Or(Outdated, null),
         };
     }
-
-    private static string? OpenEndOf(YamlNode? period) => period is YamlMapping ends
-        && Array.FindAll([Before.Key, After.Key], key => ends.Find(key) is null) is [var end]
-        && Scalars.Short(GoDuration.Format(Usual)) is var usual
-            ? $"'verifier-restarts' has no '{end}', so verification nodes restart up to {usual} {end} the height, "
-                + $"which can halt sealing; write '{end}: 0s', or '{end}: {usual}' if you mean that"
-            : null;
 
     private static NodeCounts? CountsOf(Values at) => at.Or(Execution, 0) + at.Or(Verification, 0) == 0
         ? null

@@ -9,7 +9,7 @@ internal static class RealTimeFormat
     public static readonly Field<bool> InStudy = new("real-time", Applies.WithCompressedRestarts,
         Choices.Of("a period", [("throughout", false), ("around-height", true)]),
         "If operators restart verification nodes. throughout: time is not compressed. around-height: a long rollout is "
-            + "compressed, but not these restarts, nor downtimes and swap delays.", "throughout")
+            + "compressed, but not these restarts, nor downtimes and swap delays.", "around-height")
     { SharedBecause = "it decides the compression factor, which all sets share" };
 
     private static readonly ScalarShape<long> Blocks = Scalars.Whole(0, 1_000_000_000_000);

@@ -12,15 +12,12 @@ namespace FlowSim.Scenarios.Format;
 internal sealed record StudyRestarts(
     Place At, SimDuration? Every, SimDuration? For, (WrittenChoice Choice, YamlNode Text)? Of)
 {
-    /// <summary>Whether operators upgrade a node before it returns after the height; null if it is not written.
-    /// </summary>
-    public bool? WrittenNewImage { get; init; }
-
     /// <summary>Whether <c>returns-with</c> is written without <c>every</c> and <c>for</c>, so that nodes restart
     /// at the default rate.</summary>
     public bool IsImplied { get; init; }
 
-    public bool ReturnsWithNewImage => For is not null && WrittenNewImage is not false;
+    /// <summary>Whether operators upgrade a node before it returns after the height.</summary>
+    public bool ReturnsWithNewImage { get => field && For is not null; init; }
 
     /// <summary>Whether all nodes restart at random after an ordinary downtime, as <c>crash-every</c> has them do.
     /// </summary>
@@ -102,7 +99,7 @@ internal static class RestartFormat
         "Under hcu, for an execution or verification node that returns from 'for' at or after the height. new-image: "
             + "its operator upgrades it first, so it applies the new rules to the blocks that it missed. "
             + "image-on-disk: unless the new image is staged, it catches up with the old one, stops at the height and "
-            + "is upgraded.", NewImage)
+            + "is upgraded.", ImageOnDisk)
     { Alias = "returns-with", Label = "Returns with", Synonyms = ["image", "returns-on"] };
 
     public static readonly Field<StudyRestarts?> InStudy = new(Name, Applies.Always,
@@ -170,7 +167,7 @@ internal static class RestartFormat
     private static StudyRestarts OfStudy(Values at) => new(at.At, at.Or(StudyEvery, UsualInterval),
         at.Has(StudyFor) ? at.Get(StudyFor) : null, at.Node(Of) is { } text ? (at.Get(Of), text) : null)
     {
-        WrittenNewImage = at.Has(ReturnsWith) ? at.Get(ReturnsWith) : null,
+        ReturnsWithNewImage = at.Or(ReturnsWith, OldPlanning.ReturnsWithNewImage),
         IsImplied = at.Has(ReturnsWith) && !at.Has(StudyEvery) && !at.Has(StudyFor),
     };
 

@@ -38,7 +38,7 @@ internal static class RestoreFormat
     private static readonly Field<(SimDuration Youngest, SimDuration Oldest)> Age = new("backup-age", Applies.Always,
         Ages,
         "Age of the backup, uniformly distributed over the range. A backup older than the node's data is its earliest "
-            + "state.", true);
+            + "state. If the run cannot hold an age of over 10m, its divergence rates are lower bounds.", true);
 
     private static readonly Field<WrittenChoice> Of = new("of", Applies.Always, ChoiceFormat.Section,
         "The nodes that are restored. Default all execution, verification and access nodes.");

@@ -211,7 +211,7 @@ internal static class StudyFormat
             SporkPreparation = at.Or(SporkFormat.InStudy, Upgrades.SporkPlan.UsualPreparation),
             Runbook = at.Or(RunbookFormat.InStudy, null),
             CountsCriticalChunks = HaltRiskFormat.OfStudy(at),
-            IsRealAroundHeight = at.Or(RealTimeFormat.InStudy, false),
+            IsRealAroundHeight = at.Or(RealTimeFormat.InStudy, !OldPlanning.HasRealTimeThroughout),
             StopsLate = at.Or(OldImageStops, false),
             Cap = at.Or(MaxVersionFormat.InStudy, VersionCap.None),
             Compression = at.Or(CompressionFormat.InStudy, null) is { } factor

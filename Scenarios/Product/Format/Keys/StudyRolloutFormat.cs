@@ -18,7 +18,8 @@ internal static class StudyRolloutFormat
     private static readonly Field<SimDuration> Over = new("over", Applies.WithTimedWaves,
         Scalars.Duration(SimDuration.FromMilliseconds(1), Month),
         "The time for all waves, without their soak times; each gets an equal part. Default 3m, or as long as the "
-            + "waves need.")
+            + "waves need, also for execution nodes to load their state. A wait for nodes to catch up lengthens it, "
+            + "unless 'wait-for' is written.")
     { Alias = "over", Label = "Rollout time", Stops = $"{Times} 48h", CompressedAs = "the rollout" };
 
     private static readonly Field<string> Across = new("across", Applies.Always,
@@ -126,7 +127,9 @@ internal static class StudyRolloutFormat
             Roles = at.Or(RolesFormat.Key, RolesFormat.Everybody),
             Phase = at.Or(Phase, RolloutPhase.None),
             Late = at.Or(LateFormat.InStudy, null),
-            WaitsForCatchUp = at.Or(RolloutFormat.WaitFor, false),
+            WaitsForCatchUp = at.Or(RolloutFormat.WaitFor, RolloutFormat.ImpliesCatchUp(at.Has(MaxOffline), gate)),
+            IsWaitWritten = at.Has(RolloutFormat.WaitFor),
+            LeavesTimeToLoad = !at.Has(RolloutFormat.WaitFor) && !at.Has(Over) && !OldPlanning.WaitsOnlyForStarts,
         };
     }
 }

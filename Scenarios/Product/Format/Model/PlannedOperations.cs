@@ -19,7 +19,8 @@ internal sealed class PlannedOperations(PlannedFacts run)
     public bool MayExtendRun => AreUnplanned || upgrade is not { Drain: null, Late: null };
 
     /// <summary>Whether a swap delay passes, or enters the divergence window.</summary>
-    public bool MaySwap => Respond || upgrade.Releases.Count > 0 || upgrade.Operators.Restarts?.Lasting is not null;
+    public bool MaySwap => Respond || upgrade.Releases.Count > 0 || upgrade.Operators.Restarts?.Lasting is not null
+        || upgrade.Rollouts.Any(rollout => rollout.AddsSwapDelay);
 
     /// <summary>Whether operators respond to more than a node's exit.</summary>
     public bool Respond => MayExtendRun

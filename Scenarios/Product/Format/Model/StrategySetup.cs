@@ -15,8 +15,6 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
 
     public static readonly StrategySetup Hcu = new("hcu", (plan, change) => plan with
     {
-        // By default verifiers stop at the height too; verifiers that keep running would check some blocks under the
-        // wrong execution rules.
         Options = Mapping(("verifiers", change.SwapsVerifiers ? null : "like-execution")),
         Governance = Boundary(change, MaxVersionFormat.Written(change.Cap, change.Version)),
         New = change.Rules(),

@@ -95,6 +95,13 @@ internal sealed record PlannedRollout(string Image, YamlMapping Of, SimDuration 
     /// <inheritdoc cref="Rollout.WaitsForCatchUp"/>
     public bool WaitsForCatchUp { get; init; }
 
+    /// <inheritdoc cref="Rollout.AddsSwapDelay"/>
+    public bool AddsSwapDelay { get; init; }
+
+    private string? WaitFor => WaitsForCatchUp ? RolloutFormat.CaughtUp
+        : RolloutFormat.ImpliesCatchUp(MaxOffline is not null, Gate) ? RolloutFormat.Started
+        : null;
+
     public YamlMapping Written(Func<SimDuration, string> time)
     {
         string? Time(SimDuration? length) => length is { } some ? time(some) : null;
@@ -109,8 +116,9 @@ internal sealed record PlannedRollout(string Image, YamlMapping Of, SimDuration 
 
         return Mapping(("image", Image), ("of", Of), ("from", time(From)), ("not-before-height", NotBefore),
             ("after-previous", AwaitsPrevious ? true : null), ("window", Time(Window)), ("procedure", Procedure),
+            (RolloutFormat.AddSwapDelay.Key, AddsSwapDelay ? true : null),
             ("restart", Window is null ? "false" : null), ("max-offline", Share(MaxOffline)),
-            ("wait-for", WaitsForCatchUp ? RolloutFormat.CaughtUp : null), ("never", Never > 0 ? Share(Never) : null),
+            ("wait-for", WaitFor), ("never", Never > 0 ? Share(Never) : null),
             ("wave-time", Time(WaveTime)), ("waves", Waves.Count > 0 ? List(Waves.Select(WaveOf)) : null),
             ("gate", Gate?.Word));
     }

@@ -72,7 +72,7 @@ internal sealed record WrittenStudy(
     public WrittenProcedure? OwnWaves => Strategies.Any(one => one.RollsOutExecution) ? Procedure.Own : null;
 
     /// <summary>Whether those restarts follow <c>verifier-restarts</c>, and not a drain or procedure.</summary>
-    public bool TimesVerifiers => (Orderings?.SwapsVerifiers ?? Procedure.ByOperatorAt is not null)
+    public bool TimesVerifiers => (Orderings?.SwapsVerifiers ?? Procedure.IsByOperator)
         && Procedure is { Drain: null, Own: null } && Strategies.Contains(StrategySetup.Hcu);
 
     /// <summary>The drain, if the study includes <c>hcu</c>.</summary>
@@ -182,6 +182,14 @@ internal sealed record StudyRollout(
 
     /// <inheritdoc cref="Upgrades.Rollout.WaitsForCatchUp"/>
     public bool WaitsForCatchUp { get; init; }
+
+    /// <summary>Whether <c>wait-for</c> is written. A wait that is only implied lengthens a rollout that is too short
+    /// for it.</summary>
+    public bool IsWaitWritten { get; init; }
+
+    /// <summary>Whether execution nodes that load their state at a start are waited for, as neither <c>over</c> nor
+    /// <c>wait-for</c> says otherwise.</summary>
+    public bool LeavesTimeToLoad { get; init; }
 
     /// <summary>Whether the study asks if the network stays live: it has a phase, or late operators.</summary>
     public bool TestsLiveness => Phase != RolloutPhase.None || Late is not null;

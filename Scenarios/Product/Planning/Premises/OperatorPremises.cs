@@ -33,6 +33,13 @@ internal static class OperatorPremises
         if (ledger is not null) yield return $"Execution nodes use {ledger}.";
     }
 
+    /// <summary>A sentence on the sets that may restore a node; none without any.</summary>
+    public static IEnumerable<Premise> Restore<T>(PerSet<T> sets, Func<T, Quantiles> load)
+    {
+        if (Time(sets, load) is { } time && !OldPlanning.RestoresWithoutLoading)
+            yield return $"A restored execution node loads its state for {time}.".Wording("processing.load-state");
+    }
+
     /// <summary>A sentence on the sets that may roll a node back; none without any.</summary>
     public static IEnumerable<string> Reload<T>(PerSet<T> sets, Func<T, Quantiles> load)
     {

@@ -170,9 +170,8 @@ internal static class ScenarioPremises
         WrittenPipeline? Of(ParameterSet set) => set.Pipeline ?? scenario.Pipeline;
         static string Rate(long calls) => Invariant($"{calls / 1_000m:0.###}");
         if (all.Number(set => Of(set)?.Spec.Workload.CallsPerThousandSeconds, Rate) is not { } rate) yield break;
-        string? usual = KeyPath.Values(scenario.OfProfile, RatePath).Select(FlowText.Inner).FirstOrDefault();
-        bool differs = isStudyDefault && usual is not null && usual != rate;
-        string origin = differs ? $", a study's default; the profile has {usual}" : "";
+        bool isAssumed = isStudyDefault && !KeyPath.Values(scenario.OfProfile, RatePath).Any();
+        string origin = isAssumed ? ", an assumption, as the profile has no load" : "";
         string load =
             rate is "0" ? "no transactions" : $"{rate} {(rate is "1" ? "request" : "requests")} per second{origin}";
         yield return $"Clients send {load}.".Wording(RatePath);
@@ -198,8 +197,8 @@ internal static class ScenarioPremises
             nodes.Add($"The selected nodes go offline for {offline}{clock}.".Wording());
         if (sets.Time(set => Of(set).Restores?.Rate.MeanBetween) is { } restores)
             nodes.Add($"On average, each selected node is restored from a backup every {restores}{clock}.".Wording());
-        if (scenario.Sets.Any(set => Upgrade(set)?.WrittenOperator.Restores is not null))
-            nodes.Add(StudyPremises.RestoreTime);
+        nodes.AddRange(OperatorPremises.Restore(sets.Where(set => MayRestore(Upgrade(set)!)),
+            set => (set.Processing ?? scenario.Processing).LoadState));
         if (sets.Text(set => Listed(Of(set).Spec.Crashes.Select(Crash))) is { } crashes)
             nodes.Add($"On average, {crashes}{clock}.".Wording());
         string? diagnosis = OperatorPremises.Time(
@@ -215,6 +214,9 @@ internal static class ScenarioPremises
             operators.Add($"By mistake, they carry out {mistakes}{clock}.".Wording());
         return [.. nodes.Under("nodes"), .. operators.Under("operators"), .. recovery.Under("recovery")];
     }
+
+    private static bool MayRestore(WrittenUpgrade upgrade) => upgrade.WrittenOperator.Restores is not null
+        || upgrade.Acts.Any(act => act.Kind is ActFormat.Restore or ActFormat.Clone);
 
     private static bool MayRollBack(WrittenUpgrade upgrade) => upgrade.Runbook is not null
         || upgrade.Recoveries.SelectMany(recovery => recovery.Steps).Any(step => step.What is Remedy.RollBack);

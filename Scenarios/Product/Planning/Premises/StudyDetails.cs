@@ -14,7 +14,7 @@ internal static class StudyDetails
         PerSet<StudyVariant> sets = new([.. own.Select(one => one.Variant.Real)], one => StudyArms.SetOf(one.Set));
         IEnumerable<string>[] paragraphs =
         [
-            StudyValues.Of(sets), Schedule(first).Concat(Sharing(own)), Disks(first, sets),
+            StudyValues.Of(sets), Schedule(first).Concat(Sharing(own)), Disks(sets),
             UnderHcu(first, sets).Concat(Strategies(first, sets)).Concat(Recovery(first)),
             StudySporks.Details(first), [Counts(first.Network, sets)], Reduction(first.Network), Clock(first),
         ];
@@ -63,16 +63,12 @@ internal static class StudyDetails
             + "rates allow.";
     }
 
-    /// <summary>Which image and which state a node that starts finds on its disk.</summary>
-    private static IEnumerable<string> Disks(RealStudy real, PerSet<StudyVariant> sets)
+    /// <summary>Which image a node that starts finds on its disk.</summary>
+    private static IEnumerable<string> Disks(PerSet<StudyVariant> sets)
     {
         if (sets.Text(one => one.Study.Rollout.Staged is null ? "only at its upgrade" : null) is { } when)
             yield return $"The new image reaches a node's disk {when}, so no restart starts it early; rollout.staged "
                 + "changes that.";
-
-        string? fromStart = sets.Clause(one => one.Study.RestoreRate?.YoungestBackup >= real.WindowUntil,
-            "Every backup is from the start of the run");
-        if (fromStart is not null) yield return $"{fromStart}.";
     }
 
     private static IEnumerable<string> UnderHcu(RealStudy real, PerSet<StudyVariant> sets)
@@ -84,8 +80,6 @@ internal static class StudyDetails
             yield return $"{timing}, 'verifier-restarts' sets when operators restart the verification nodes, and with "
                 + "it the rate of halts; they do not stop, as in flow-go.";
         if (hcu.Text(DrainHazards) is { } hazards) yield return $"In the drain, {hazards}.";
-        if (hcu.Clause(one => !one.Study.SwapsVerifiers, "Under hcu") is { } stopping)
-            yield return $"{stopping}, verification nodes also stop at the height, unlike in flow-go.";
         if (real.All.Any(one => one.IsCapped))
             yield return "With max-version, which is not in flow-go, a node that is too new for a block stops; its "
                 + "operator runs the old image up to the height and then swaps back.";
@@ -169,7 +163,11 @@ internal static class StudyDetails
         string[] fewer = [.. ReducedRoles(network).Select(role =>
             FormattableString.Invariant($"{network.CountOf(role)} of {network.CountInProfile(role)} ")
                 + NodesFormat.NameOf(role))];
-        if (fewer.Length > 0) yield return $"Reduced network: {string.Join(", ", fewer)} nodes.";
+        if (fewer.Length == 0) yield break;
+        string clusters = network.PipelineSpec.Clusters.Count is var own && own < network.ClustersInProfile
+            ? FormattableString.Invariant($", and {own} of {network.ClustersInProfile} clusters")
+            : "";
+        yield return $"Reduced network: {string.Join(", ", fewer)} nodes{clusters}.";
     }
 
     private static IEnumerable<string> Clock(RealStudy real)

@@ -15,8 +15,6 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
 {
     private const string Section = "upgrade-study";
 
-    public const string RestoreTime = "A restore takes only as long as a restart.";
-
     public static readonly Premise NoBug = new("release", "There is no bug.");
 
     private readonly PerSet<StudyVariant> sets = new(own, one => StudyArms.SetOf(one.Set));
@@ -75,8 +73,11 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
         if (sets.Time(one => one.Study.RestoreRate?.MeanBetween) is { } restores)
             events.Add($"is restored from a backup every {restores}");
         if (events.Count > 0) yield return $"On average, each node {Words.List(events)}.".Wording();
-        if (BackupAge() is { } age) yield return age;
-        if (own.Any(one => one.Study.Restores is not null)) yield return RestoreTime;
+        PerSet<StudyVariant> restored = sets.Where(one => one.Study.RestoreRate is not null);
+        if (restored.Range(one => one.Study.RestoreRate!.YoungestBackup, one => one.Study.RestoreRate!.OldestBackup)
+            is { } age)
+            yield return $"A backup is {age} old.".Wording($"{Section}.restores.backup-age");
+        foreach (Premise load in OperatorPremises.Restore(restored, one => one.Network.Reload)) yield return load;
         if (sets.Text(one => one.Study.Procedure.Outdated is { } some ? StudyText.Some(some) : null) is { } outdated)
             yield return $"An older release runs on {outdated}.".Wording();
         if (StudyOutages.Premise(sets) is { } outage) yield return outage;
@@ -88,18 +89,6 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
         if (chance is not "0%")
             yield return $"A new node has the old software with a chance of {chance}."
                 .Wording($"{Section}.joiners.on-old-image");
-    }
-
-    private string? BackupAge()
-    {
-        PerSet<StudyVariant> restored = sets.Where(one => one.Study.RestoreRate is not null);
-        string? age = restored.Range(one => one.Study.RestoreRate!.YoungestBackup,
-            one => one.Study.RestoreRate!.OldestBackup);
-        if (age is null) return null;
-
-        bool isCapped = !first.Clock.HasRealDurations
-            || own.Any(one => one.Study.RestoreRate?.OldestBackup > first.WavesFrom);
-        return $"A backup is {age} old{(isCapped ? ", but no older than the run" : "")}.";
     }
 
     /// <summary>When nodes join decides their exposure under hcu. By default, the longest rollout sets it.</summary>
@@ -158,6 +147,8 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
 
     private IEnumerable<Premise> Rollout()
     {
+        if (sets.Time(one => one.Waves.IsLengthened ? one.Waves.Over : null) is { } over)
+            yield return $"The waves take {over} instead of 'over', as they wait for each node to catch up.";
         if (sets.Time(one => one.Study.Rollout.Staged) is { } staged)
             yield return $"The new software is staged on all disks ahead of time, by {staged}.".Wording();
         if (sets.Time(one => one.Study.Rollout.Canary?.Soak) is { } soak)
@@ -181,7 +172,7 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
     private IEnumerable<Premise> Hcu()
     {
         PerSet<StudyVariant> hcu = sets.Where(IsHcu);
-        if (hcu.Text(one => VerifierWindow(one.Study)) is { } window)
+        if (hcu.Text(one => VerifierWindow(one)) is { } window)
             yield return $"Verification nodes restart {window}.".Wording($"{Section}.verifier-restarts");
         if (hcu.Time(one => one.Study.Drain?.Window) is { } drain)
             yield return $"A drain pauses execution, and gives verification nodes {drain} to restart."
@@ -193,13 +184,15 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
                 .Wording($"{Section}.restarts.returns-with");
     }
 
-    private static string? VerifierWindow(WrittenStudy study)
+    private static string? VerifierWindow(StudyVariant variant)
     {
-        if (!study.TimesVerifiers) return null;
-        (SimDuration before, SimDuration after) = study.Procedure.Restarts;
-        if (before == SimDuration.Zero) return $"within {StudyText.Interval(after)} after the height";
+        if (!variant.Study.TimesVerifiers) return null;
+        (SimDuration before, SimDuration after) = variant.VerifierRestarts;
+        string end = variant.DrawsVerifierPeriods ? "their own swap delay" : StudyText.Interval(after);
+        if (before == SimDuration.Zero)
+            return after == SimDuration.Zero ? "at the height" : $"within {end} after the height";
         if (after == SimDuration.Zero) return $"within {StudyText.Interval(before)} before the height";
-        return $"from {StudyText.Interval(before)} before the height to {StudyText.Interval(after)} after it";
+        return $"from {StudyText.Interval(before)} before the height to {end} after it";
     }
 
     private IEnumerable<string> Network() => StudyDetails.ReducedRoles(own[0].Network) is [] ? []

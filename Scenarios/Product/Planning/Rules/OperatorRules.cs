@@ -266,7 +266,7 @@ internal static class OperatorRules
         SimDuration each = Typical(upgrade.Operators.SwapDelay) + Typical(upgrade.Operators.Downtime);
         bool reloads = run.Spec.Pipeline is not null
             && upgrade.Recoveries.SelectMany(plan => plan.Steps).Any(step => step.What is Remedy.RollBack);
-        SimDuration load = reloads ? run.Spec.LongestReload(1UL << 63) : SimDuration.Zero;
+        SimDuration load = reloads ? run.Spec.LongestLoad(1UL << 63, StateReload.RollBack) : SimDuration.Zero;
         SimDuration least = upgrade.Recoveries.Min(plan =>
             (plan.When == Alarm.NodeFailure ? SimDuration.Zero : plan.For) + Typical(plan.Diagnosis)
             + plan.Steps.Max(step => step.What is Remedy.RollBack ? step.After + load : step.After) + each);

@@ -111,7 +111,7 @@ internal static class StrategyRules
         : run.EffectiveScenario.Upgrade is { WrittenStrategy.Kind: { Ahead: { } ahead, Name: var strategy } } upgrade
             && upgrade.Images.Any(image => image.Behaviours.Count > 0) ? (strategy, ahead)
         : run.Spec.Upgrade?.Strategy is HeightCoordinatedUpgrade { Others.Verification: not null }
-            && run.Scenario is { OrderingArms: [] } && run.Scenario.ArmMechanisms.Any(arm => arm.SwapsVerifiers)
+            && run.Scenario is { OrderingArms: [], IsStudy: true }
             ? ("verifiers: like-execution", "whose verification nodes do not stop at a version boundary")
         : null;
 }

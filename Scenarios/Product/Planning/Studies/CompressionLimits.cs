@@ -65,17 +65,7 @@ internal sealed class CompressionLimits(
     private IEnumerable<CompressionLimit> InRealTime()
     {
         if (study is { SwapsVerifiers: true, IsRealAroundHeight: false })
-        {
-            // Each simulated chunk in the verifiers' restart period would stand for several real ones.
-            string key = study switch
-            {
-                { Drain: not null } => "drain",
-                { OwnAtHeight: not null } => "procedure",
-                _ => "verifier-restarts",
-            };
-            yield return new CompressionLimit(1, $"'{key}' is in real time (see 'real-time: around-height')")
-            { Remedy = "write 'real-time: around-height'" };
-        }
+            yield return new CompressionLimit(1, "'real-time' is throughout") { Remedy = "remove 'real-time'" };
 
         if (study.OwnWaves is not null)
             yield return new CompressionLimit(1, "'procedure' is in real time") { Remedy = "remove 'procedure'" };

@@ -134,8 +134,9 @@ internal sealed class ExpectedStarts
         {
             due.Clear();
             screen.AddDue(seed, due);
-            foreach ((int node, SimTime at, SimTime state) in due)
+            foreach (DueEvent next in due)
             {
+                (int node, SimTime at, _) = next;
                 (SimTime joined, SimTime installed) = times[node];
                 if (at <= joined) continue;
                 bool isNew = at >= installed;
@@ -148,7 +149,7 @@ internal sealed class ExpectedStarts
                     isNew |= isBack;
                 }
 
-                starts.Add(new ExpectedStart(node, kind, at, isNew, SimTime.Max(state, joined)));
+                starts.Add(new ExpectedStart(node, kind, at, isNew, SimTime.Max(next.State, joined)));
             }
         }
 

@@ -39,12 +39,12 @@ internal sealed class OneByOneWaves
         // Late operators leave their waves and return together, so only an offline limit keeps them apart.
         long? limit = rollout.Late is null ? null : role.LimitFor(Sizes.Max());
         // Beside a limit, only a gate lets the soak time wait for a node. Without one, each wave takes its allowance.
-        bool isTimed = limit is not null && rollout is { WaitsForCatchUp: true, Gate: null } && Sizes.Count > 1;
+        bool isTimed = limit is not null && role.WaitsForCatchUp && rollout.Gate is null && Sizes.Count > 1;
         return new PlannedRollout("new", of, from, SimDuration.Zero, limit, rollout.Never, isTimed ? role.Turn : null)
         {
             Waves = [.. Sizes.Select(size => new Wave.Canaries(size, rollout.Soak))],
             Gate = role.Gate,
-            WaitsForCatchUp = rollout.WaitsForCatchUp,
+            WaitsForCatchUp = role.WaitsForCatchUp,
         };
     }
 }

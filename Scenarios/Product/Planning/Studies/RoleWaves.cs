@@ -10,7 +10,7 @@ internal sealed class RoleWaves
     private const long UsualMaxOffline = Everything / 4;
 
     /// <summary>The time allowed for a restarted node to learn how far behind it is.</summary>
-    private static readonly SimDuration Synchronization = SimDuration.FromSeconds(10);
+    public static readonly SimDuration Synchronization = SimDuration.FromSeconds(10);
 
     /// <summary>The time allowed for the seal of a block that a node has just executed.</summary>
     private static readonly SimDuration Sealing = SimDuration.FromSeconds(10);
@@ -18,9 +18,13 @@ internal sealed class RoleWaves
     private readonly StudyRollout rollout;
     private readonly long limit, heaviest, total;
 
-    public RoleWaves(Role role, StudyRollout rollout, StudyNetwork network)
+    /// <param name="isInWaves">Whether any strategy upgrades the role in waves. Nobody waits for the others.</param>
+    public RoleWaves(Role role, StudyRollout rollout, StudyNetwork network, bool isInWaves)
     {
         this.rollout = rollout;
+        bool loadsState = role == Role.Execution && network.LoadsAtStart;
+        WaitsForCatchUp = (rollout.WaitsForCatchUp || (loadsState && rollout.LeavesTimeToLoad))
+            && (isInWaves || OldPlanning.WaitsOnlyForStarts);
         NodeSpec[] nodes = network.Upgraded(role);
         (Role, Count) = (role, nodes.Length);
         Canaries = rollout.Canary?.Among(Count) ?? 0;
@@ -40,19 +44,22 @@ internal sealed class RoleWaves
         total = network.Nodes.Where(node => node.Role == role).Sum(node => (long)node.Weight);
         long atOnce = limit / heaviest;
         // Late nodes, and those that are slow to catch up, can overlap whatever their waves.
-        int most = rollout.Late is not null || rollout.WaitsForCatchUp ? Count : largest;
+        int most = rollout.Late is not null || WaitsForCatchUp ? Count : largest;
         Limit = atOnce < most ? LimitFor(1) : null;
         IsRaised = allowed < heaviest;
         (Batches, AllBatches) = ((int)((largest + atOnce - 1) / atOnce), (int)((Count + atOnce - 1) / atOnce));
 
         SimDuration offline = network.Downtime + (role == Role.Execution ? network.LoadState : SimDuration.Zero);
         SimDuration caughtUp = CaughtUp(offline, Replay(offline, BusyPerView(network), network.TargetView));
-        Turn = rollout.WaitsForCatchUp ? caughtUp : network.Downtime;
+        Turn = WaitsForCatchUp ? caughtUp : network.Downtime;
         if (role == Role.Execution && rollout.Gate == RolloutGate.OwnResult)
             Comparison = SimDuration.Max(SimDuration.Zero, caughtUp + Sealing - Turn - rollout.Soak);
     }
 
     public Role Role { get; }
+
+    /// <inheritdoc cref="Rollout.WaitsForCatchUp"/>
+    public bool WaitsForCatchUp { get; }
 
     /// <summary>How many nodes the waves upgrade.</summary>
     public int Count { get; }
@@ -109,11 +116,12 @@ internal sealed class RoleWaves
     public static SimDuration CaughtUp(SimDuration offline, SimDuration replay) =>
         StudySchedule.Seconds(offline + replay + Synchronization);
 
-    /// <summary>The load that slows a node's catching up. Waves without a soak time or a comparison ignore it, so that
-    /// their runs stay those of earlier releases.</summary>
+    /// <summary>The load that slows a node's catching up. It matters after loading the state, and where a soak
+    /// time or a comparison follows.</summary>
     private SimDuration BusyPerView(StudyNetwork network)
     {
-        bool isExact = rollout.IsOneByOne || rollout.Soak > SimDuration.Zero || rollout.Gate == RolloutGate.OwnResult;
+        bool isExact = rollout.IsOneByOne || rollout.Soak > SimDuration.Zero || rollout.Gate == RolloutGate.OwnResult
+            || (network.LoadsAtStart && !OldPlanning.WaitsOnlyForStarts);
         return Role == Role.Execution && isExact ? network.ExecutionPerView : SimDuration.Zero;
     }
 }

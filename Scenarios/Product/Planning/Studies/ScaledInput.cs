@@ -73,7 +73,7 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
                 (Math.Clamp(ScheduleEstimator.ShortestInterval(set.Network).Nanoseconds / size, lower, 1),
                     range.Factor),
             RangeKind.BackupAge =>
-                (lower, UpTo(StudyClock.FollowedAge(new(long.MaxValue), set.Waves.Length).Nanoseconds)),
+                (lower, UpTo(BackupAges.HeldUncompressed(set.Waves.Length).Nanoseconds)),
             RangeKind.Staging => (0, UpTo(StudyInputs.Month.Nanoseconds)),
             RangeKind.Blocks => (Math.Max(lower, 1 / size), UpTo(BugConditionFormat.LongestMemory)),
             RangeKind.Joiners => (0, UpTo(StudyFormat.Everything / 2.0)),

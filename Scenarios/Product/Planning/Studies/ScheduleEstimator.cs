@@ -46,14 +46,13 @@ internal sealed class ScheduleEstimator
 
     /// <summary>Whether divergence under this strategy and study depends only on the operator schedule.</summary>
     /// <param name="variant">The study in one set, in simulated time.</param>
-    public static bool Covers(StudyVariant variant, StrategySetup strategy) => strategy == StrategySetup.Hcu
-        && variant.Study is var study && !InputList.InStudies.Any(input =>
+    public static bool Covers(StudyVariant variant, StrategySetup strategy, StudyClock clock) =>
+        strategy == StrategySetup.Hcu && variant.Study is var study && !InputList.InStudies.Any(input =>
             input.WrittenIn(study.Keys) is { SaysNothing: false } value && input.Field.PreventsEstimate(value))
         // The estimate has one loading time and one rate of collections.
         && !variant.Network.HasUnequalNodes
         // No estimate if backups are so old that the observation window would miss their restores.
-        && (variant.Real.Study.RestoreRate?.OldestBackup is not { } age
-            || StudyClock.FollowedAge(age, variant.Real.Waves.Length) == age)
+        && !(variant.Real.Study.RestoreRate?.OldestBackup > clock.RestoreTail)
         && !(study.RestartsEvery < ShortestInterval(variant.Network))
         && !(study.RestoreRate?.MeanBetween < ShortestInterval(variant.Network));
 
@@ -62,7 +61,7 @@ internal sealed class ScheduleEstimator
     /// an offline node misses events.
     /// </summary>
     public static SimDuration ShortestInterval(StudyNetwork network) =>
-        (network.Downtime + network.LoadState).Times(StudyClock.Separation);
+        (network.Downtime + network.LoadRestored).Times(StudyClock.Separation);
 
     /// <summary>
     /// Whether an execution node diverges under <c>hcu</c> in this ordering of events if every chunk is affected. A

@@ -14,8 +14,8 @@ namespace FlowSim.Scenarios.Planning;
 /// operator times by k, with each chunk representing k chunks, preserves both. Protocol times do not shrink and so
 /// weigh k times more; k is limited to keep them short relative to every compressed interval. Downtimes shrink too,
 /// preserving the fraction of nodes offline at once, but not below the study's defaults. All arms use the smallest
-/// factor that any of them allows. A long time offline also calls for compression, and a short one does not prevent
-/// it.</remarks>
+/// factor that any of them allows. A long time offline, or an old backup, also calls for compression. A short time
+/// offline does not prevent it.</remarks>
 internal sealed class StudyClock
 {
     /// <summary>
@@ -28,7 +28,7 @@ internal sealed class StudyClock
     /// <summary>
     /// The shortest rollout that is compressed by default. Shorter rollouts are cheap to simulate uncompressed.
     /// </summary>
-    private static readonly SimDuration ShortestReal = SimDuration.FromSeconds(3_600);
+    public static readonly SimDuration ShortestReal = SimDuration.FromSeconds(3_600);
 
     /// <summary>A minimum median that keeps every delay at its length.</summary>
     private static readonly SimDuration Uncompressed = SimDuration.FromSeconds(366 * 86_400);
@@ -75,29 +75,26 @@ internal sealed class StudyClock
                 + SmallerFactor(limits.Min(one => one.Factor)));
         if (timed is not null)
             limits = [new(1, $"'{timed}' cannot be compressed") { Remedy = $"remove '{timed}'" }, .. limits];
-        HasLongOutages = StudyOutages.Longest(variants) >= ShortestReal;
-        if (HasLongOutages) (limit, KeepsRollout) = WithLongOutages(limits);
-        else limit = limits.MinBy(one => one.Factor)!;
-        Factor = written?.Factor ?? (HasRealDurations || HasLongOutages ? limit.Factor : 1);
-        RestoreTail = variants.Max(one => one.Study.RestoreRate is not { } rate ? SimDuration.Zero
-            : FollowedAge(rate.OldestBackup, rollout));
+        (CompressionLimit, bool)? ofLongWaits =
+            StudyOutages.Longest(variants) >= ShortestReal ? WithLongOutages(limits) : WithOldBackups(limits);
+        (limit, KeepsRollout) = ofLongWaits ?? (limits.MinBy(one => one.Factor)!, false);
+        HasLongTimes = HasRealDurations || ofLongWaits is not null;
+        Factor = written?.Factor ?? (HasLongTimes ? limit.Factor : 1);
+        RestoreTail = BackupAges.Followed(variants, rollout, Factor);
     }
 
     /// <summary>Real seconds per simulated second.</summary>
     public int Factor { get; }
 
-    /// <summary>
-    /// Whether the longest rollout lasts at least an hour in real time. If so, runs begin early enough for backups
-    /// to age, the observation window covers restores of those backups, and DKG phases approach their real length.
-    /// </summary>
+    /// <summary>Whether the longest rollout lasts at least an hour in real time. If so, DKG phases approach their real
+    /// length.</summary>
     public bool HasRealDurations { get; }
 
-    /// <summary>Whether a node is offline for an hour or more, so that time is compressed whatever the rollout.
-    /// </summary>
-    public bool HasLongOutages { get; }
+    /// <summary>Whether the rollout, a time offline or a backup's age calls for compression.</summary>
+    public bool HasLongTimes { get; }
 
     /// <summary>Whether the rollout is simulated at its default length, because no divergence depends on it and it is
-    /// too short for the factor that the outages need.</summary>
+    /// too short for the factor that the outages or backups need.</summary>
     public bool KeepsRollout { get; }
 
     /// <summary>The real length of the longest rollout if it is long enough to compress; otherwise null. The schedule
@@ -116,7 +113,7 @@ internal sealed class StudyClock
     /// <summary>Explains the factor; null for a rollout under an hour without <c>time-compression</c>.</summary>
     public string? Sentence => (written, Factor) switch
     {
-        (null, 1) => HasRealDurations || HasLongOutages ? $"Time compression: none, as {limit.Why}." : null,
+        (null, 1) => HasLongTimes ? $"Time compression: none, as {limit.Why}." : null,
         (null, _) => Invariant($"Time compression: factor {Factor}, the largest at which {limit.Keeps}."),
         _ => Invariant($"Time compression: factor {Factor}, set by hand; the rule allows {limit.Factor}."),
     };
@@ -229,7 +226,11 @@ internal sealed class StudyClock
                 ? one.Input.Put(keys, Yaml.At(study.At, value))
                 : throw TooLarge($"only {FlowText.Of(value)} for {one.Input.Field.CompressedAs}"))
             .Find(StudyFormat.Key.Key)!);
-        divided = divided with { Strategies = study.Strategies };
+        divided = divided with
+        {
+            Strategies = study.Strategies,
+            Rollout = divided.Rollout with { LeavesTimeToLoad = study.Rollout.LeavesTimeToLoad },
+        };
         if (divided.Restarts is { For: { } offline } restarts)
             divided = divided with { Restarts = restarts with { For = Exact(offline) } };
         if (waves.OneByOne is not null) return divided;
@@ -242,12 +243,6 @@ internal sealed class StudyClock
             throw TooLarge($"{StudyText.Of(over)} for the rollout, whose restarts take {StudyText.Of(least)}");
         return divided with { Rollout = divided.Rollout with { Over = (SimDuration.Max(over, least), study.At) } };
     }
-
-    /// <summary>
-    /// The real time after activation for which the observation window covers restores, given the oldest backup's age.
-    /// </summary>
-    public static SimDuration FollowedAge(SimDuration age, SimDuration rollout) =>
-        SimDuration.Min(age, rollout >= ShortestReal ? rollout.Times(10) : PlannedWindow.LongestRestoreTail);
 
     public static SimDuration Milliseconds(SimDuration time) =>
         SimDuration.FromMilliseconds(time.Nanoseconds / SimDuration.NanosecondsPerMillisecond);
@@ -288,10 +283,9 @@ internal sealed class StudyClock
         long needed = long.Min(wanted, (longest.Nanoseconds - 1) / ShortestReal.Nanoseconds + 1);
         if (written is null && binding.Where(one => one.Factor < needed).MinBy(one => one.Factor) is { } strictest)
         {
-            IEnumerable<CompressionLimit> all =
-                binding.Concat(LimitsAroundHeight().Where(one => !(isIncidental && one.IsOfRollout)));
             IEnumerable<string> remedies =
-                CompressionLimit.Remedies([.. all.Where(one => one.Factor < wanted)], wanted).Concat(editsToCompress);
+                CompressionLimit.Remedies([.. binding.Where(one => one.Factor < wanted)], wanted)
+                    .Concat(editsToCompress);
             int allowed = editsToCompress.Any() ? 1 : strictest.Factor;
             throw variants.First(one => one.Study.Restarts?.For == longest).Study.Restarts!.At.Error(
                 $"{StudyText.Interval(longest)} offline is slow to simulate without time compression, and "
@@ -306,11 +300,16 @@ internal sealed class StudyClock
         return (keepsRollout || !HasRealDurations ? own : usual, keepsRollout);
     }
 
-    /// <summary>The limits that would hold after the remedy <c>real-time: around-height</c>.</summary>
-    private IEnumerable<CompressionLimit> LimitsAroundHeight() =>
-        !variants.Any(one => one.Study is { SwapsVerifiers: true, IsRealAroundHeight: false }) ? [] : variants
-            .Select(one => one with { Study = one.Study with { IsRealAroundHeight = true } })
-            .SelectMany(one => new CompressionLimits(one, rollout, Uncompressed, Uncompressed).All());
+    /// <summary>The same if only more compression lets the runs hold some backups' age; otherwise null.</summary>
+    private (CompressionLimit, bool)? WithOldBackups(CompressionLimit[] limits)
+    {
+        bool isIncidental = variants.All(StudyOutages.IsRolloutIncidental);
+        CompressionLimit own = limits.Where(one => !(isIncidental && one.IsOfRollout)).MinBy(one => one.Factor)
+            ?? limits[0];
+        int usual = limits.Min(one => one.Factor);
+        if (!BackupAges.AreHeldOnlyAt(own.Factor, HasRealDurations ? usual : 1, variants, rollout)) return null;
+        return (own, isIncidental && usual < (written?.Factor ?? own.Factor));
+    }
 
     /// <summary>How to shorten runs that wait long for late operators.</summary>
     private string RemedyForLateness(SimDuration late)

@@ -11,6 +11,10 @@ internal sealed record StudyDefault(string Path, string InStudy, string Otherwis
 {
     /// <summary>The study's own key for it; null if a study takes <see cref="Path"/>, or no key.</summary>
     public string? StudyPath { get; init; }
+
+    /// <summary>Whether it shortens the waiting for epochs or operators. The others follow from the written nodes, pair
+    /// the arms, or concern the exit code.</summary>
+    public bool IsWaiting { get; init; } = true;
 }
 
 /// <summary>The defaults that an upgrade study changes, for the plan and the key reference.</summary>
@@ -22,10 +26,8 @@ internal static class StudyDefaults
     [
         new("upgrade.operators.downtime", "10s", "median 2m") { StudyPath = "upgrade-study.operators.downtime" },
         new("upgrade.operators.swap-delay", "20s", "median 5m") { StudyPath = "upgrade-study.operators.swap-delay" },
-        new("upgrade.strategy.verifiers", "like-execution", "by-operator") { StudyPath = "upgrade-study.verifiers" },
-        new("pipeline.switches.ledger", "service", "in-process"),
-        new("pipeline.workload.rate", "0.5", Required),
-        new("pipeline.clusters", "at most one per four collection nodes", Required),
+        new("pipeline.clusters", "with fewer collection nodes than the profile, at most one per four", Required)
+        { IsWaiting = false },
         new("epoch.views", Fitted, Required),
         new("protocol.staking-views", Fitted, Required),
         new("protocol.dkg-phase-views", "as short as a DKG allows", Required),
@@ -34,11 +36,11 @@ internal static class StudyDefaults
         new("protocol.join-poll-interval", "2s", "1m"),
         new("protocol.governance.freeze-period", "10", "1000"),
         new("upgrade.operators.quiet-dkg", "true with restarts or restores, except in 'phase: dkg'", "false"),
-        new("upgrade.affected-chunks", "by-height", "by-block"),
-        new("may-halt", "true", "false"),
+        new("upgrade.affected-chunks", "by-height", "by-block") { IsWaiting = false },
+        new("may-halt", "true", "false") { IsWaiting = false },
     ];
 
-    /// <summary>A sentence with each default that a study changes, and that its file leaves alone; none without any.
+    /// <summary>A sentence with each wait that a study shortens, and that its file leaves alone; none without any.
     /// </summary>
     /// <param name="expanded">The scenario that the study expands to.</param>
     public static IEnumerable<string> Changed(WrittenScenario text, Profile profile, YamlMapping expanded)
@@ -48,7 +50,7 @@ internal static class StudyDefaults
         string[] changed =
         [
             .. from one in All
-               where !IsWritten(text, one.StudyPath ?? one.Path)
+               where one.IsWaiting && !IsWritten(text, one.StudyPath ?? one.Path)
                let planned = Texts(layers.SelectMany(layer => KeyPath.Values(layer, one.Path)))
                where planned.Length > 0
                let usual = Texts(KeyPath.Values(profile.World, one.Path)).FirstOrDefault(one.Otherwise)
@@ -67,8 +69,7 @@ internal static class StudyDefaults
 
     /// <summary>The key, with its section if it means little without.</summary>
     private static string NameOf(StudyDefault one) =>
-        one.Path.Split('.') is [.., var section, ("views" or "rate") and var key] ? $"{section}.{key}"
-            : one.Path.Split('.')[^1];
+        one.Path.Split('.') is [.., var section, "views"] ? $"{section}.views" : one.Path.Split('.')[^1];
 
     private static string[] Texts(IEnumerable<YamlNode> values) => [.. values.Select(FlowText.Inner).Distinct()];
 

@@ -82,7 +82,7 @@ internal sealed class StudyInputs
                 Instead = scaled ?? common.Instead,
                 Unlisted = scaled is null ? [] : common.Instead,
                 IsCapped = range.Kind is RangeKind.BackupAge && study.RestoreRate?.OldestBackup.Times(range.Factor)
-                    is { } oldest && StudyClock.FollowedAge(oldest, variant.Waves.Length) < oldest,
+                    is { } oldest && oldest > BackupAges.HeldUncompressed(variant.Waves.Length),
             };
         }
 
@@ -149,7 +149,7 @@ internal sealed class StudyInputs
     {
         if (study.RestoreRate is not { OldestBackup.Nanoseconds: > 0 } rate) yield break;
         (SimDuration youngest, SimDuration oldest) = (rate.YoungestBackup, rate.OldestBackup);
-        SimDuration most = StudyClock.FollowedAge(oldest.Times(factor), variant.Waves.Length);
+        SimDuration most = SimDuration.Min(oldest.Times(factor), BackupAges.HeldUncompressed(variant.Waves.Length));
         yield return Range(Part(youngest, factor), Part(oldest, factor));
         if (most > oldest)
             yield return Range(StudyClock.Milliseconds(youngest.Times(most.Nanoseconds, oldest.Nanoseconds)), most);
@@ -161,9 +161,9 @@ internal sealed class StudyInputs
     /// <summary>A shorter and a longer period for the restarts of verification nodes, named after its length.</summary>
     private IEnumerable<Level> Periods(int factor) =>
         from scale in Scales(factor)
-        let before = SimDuration.Min(scale(study.Procedure.Restarts.Before), Month)
-        let after = SimDuration.Min(scale(study.Procedure.Restarts.After), Month)
-        where (before, after) != study.Procedure.Restarts
+        let before = SimDuration.Min(scale(variant.VerifierRestarts.Before), Month)
+        let after = SimDuration.Min(scale(variant.VerifierRestarts.After), Month)
+        where (before, after) != variant.VerifierRestarts
         select Time(before + after) with { Value = Mapping(("before", before), ("after", after)) };
 
     /// <summary>

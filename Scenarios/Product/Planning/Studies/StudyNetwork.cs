@@ -7,16 +7,23 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The network of an upgrade study, including which nodes join later. Scenario keys override the study's
-/// defaults, which override the profile.</summary>
+/// <summary>The network of an upgrade study, including which nodes join later. Scenario keys override the profile.
+/// </summary>
 internal sealed class StudyNetwork
 {
     /// <summary>The intended collection cluster size: four nodes keep a quorum while one restarts.</summary>
     private const int ClusterSize = 4;
 
+    /// <summary>Transactions per second where the profile has no load: enough for a chunk beside the system chunk in
+    /// every second or third block. ASSUMPTION.</summary>
+    private const double AssumedRate = 0.5;
+
     private readonly WrittenScenario text;
     private readonly Profile profile;
     private readonly List<Note> notes = [];
+
+    /// <summary>The real time that a ledger service needs after a restore; zero without restores.</summary>
+    private readonly SimDuration serviceLoad;
 
     /// <summary>Builds the network for one parameter set.</summary>
     /// <exception cref="ScenarioException">A role has too few nodes.</exception>
@@ -31,13 +38,12 @@ internal sealed class StudyNetwork
                 ? Scalars.Whole(1, long.MaxValue).Read(views)
                 : 0);
 
-        PipelineSpec smallest =
-            Layers.Read(PipelineFormat.Section, text.At, PipelineWith(study, clusters: 1), set.Pipeline).Spec;
+        PipelineSpec smallest = Layers.Read(
+            PipelineFormat.Section, text.At, PipelineOfProfile, PipelineWith(study, clusters: 1), set.Pipeline).Spec;
         Joiners = [.. NodesFormat.Roles.SelectMany(role => JoinersOf(role.Role, smallest, study.Joiners))];
         (Early, Outdated) = EarlyAndOutdated(study.Procedure);
-        YamlNode? usual = (profile.World.Find(WorldFormat.Pipeline.Key) as YamlMapping)?.Find("clusters");
-        Pipeline = PipelineWith(study, long.Clamp(Founders(Role.Collection).Length / ClusterSize, 1,
-            usual is null ? 1 : Scalars.Whole(1, long.MaxValue).Read(usual)));
+        Pipeline =
+            PipelineWith(study, long.Clamp(Founders(Role.Collection).Length / ClusterSize, 1, ClustersInProfile ?? 1));
         WrittenPipeline merged = PipelineOf(set, null);
         PipelineSpec = merged.Spec;
         HasUnequalNodes = merged.NodeSwitches.SelectMany(entry => entry.Switches.Entries)
@@ -50,6 +56,9 @@ internal sealed class StudyNetwork
             .. inBaseCase,
         ];
         LoadState = costs.Max(one => Long(one.Pipeline.LoadTime(one.Work)));
+        LoadsAtStart = costs.Any(one => one.Pipeline.Execution.Ledger is LedgerPlace.InProcess);
+        if (study.Restores is not null && !OldPlanning.RestoresWithoutLoading)
+            serviceLoad = costs.Max(one => Long(one.Work.LoadState));
         Reload = inBaseCase[0].Work.LoadState;
         Ledgers = [.. inBaseCase.Select(one => one.Pipeline.Execution.Ledger).Distinct()];
         ExecutionPerView = costs.Max(one => ExecutionTime(one.Pipeline.Workload, one.Work, TargetView));
@@ -101,7 +110,22 @@ internal sealed class StudyNetwork
     /// <summary>The time that the plan allows for an execution node to load its state.</summary>
     public SimDuration LoadState { get; }
 
-    /// <summary>The time that the old image needs to load the state after a rollback.</summary>
+    /// <summary>The same after a restore, when a ledger service loads it too.</summary>
+    public SimDuration LoadRestored => SimDuration.Max(LoadState, serviceLoad.Times(1, Factor));
+
+    /// <summary>Whether some execution nodes have no ledger service, and so load their state at every start.</summary>
+    public bool LoadsAtStart { get; }
+
+    /// <summary>The compression factor of the study's times.</summary>
+    public int Factor { private get; init; } = 1;
+
+    /// <summary>The profile's number of clusters; null if it has none.</summary>
+    public long? ClustersInProfile =>
+        (PipelineOfProfile as YamlMapping)?.Find("clusters") is { } count
+            ? Scalars.Whole(1, long.MaxValue).Read(count)
+            : null;
+
+    /// <summary>The time that the old image needs to load the state after a restore or a rollback.</summary>
     public Quantiles Reload { get; }
 
     /// <summary>The mean time to execute the block of one view.</summary>
@@ -109,6 +133,8 @@ internal sealed class StudyNetwork
 
     /// <summary>Notes on settings that had to be adjusted to fit the network.</summary>
     public IReadOnlyList<Note> Notes => notes;
+
+    private YamlNode? PipelineOfProfile => profile.World.Find(WorldFormat.Pipeline.Key);
 
     /// <summary>The nodes of a scenario, which all its sets share.</summary>
     public static IReadOnlyList<NodeSpec> NodesOf(WrittenScenario text, Profile profile, Closure files)
@@ -205,15 +231,20 @@ internal sealed class StudyNetwork
             + perThousandSeconds.Times(view.Nanoseconds, SimDuration.FromSeconds(1_000).Nanoseconds);
     }
 
-    /// <summary>
-    /// The study's <c>pipeline</c> section. It defaults to a light workload and fast restarts, to keep runs short. A
-    /// user-supplied profile overrides these defaults.
-    /// </summary>
-    private YamlNode PipelineWith(WrittenStudy study, long clusters) => Layers.Merged(PipelineFormat.Section, text.At,
-        Yaml.At(study.At, Yaml.Mapping(("clusters", clusters), ("workload", Yaml.Mapping(("rate", 0.5))),
-            ("switches", Yaml.Mapping(("ledger", "service"))))),
-        ProfileName.IsPath(text.Profile.Text) ? profile.World.Find(WorldFormat.Pipeline.Key) : null,
-        text.World.Find(WorldFormat.Pipeline.Key));
+    /// <summary>The study's <c>pipeline</c> section. It adds only what the profile lacks, and fewer clusters for fewer
+    /// collection nodes.</summary>
+    private YamlNode PipelineWith(WrittenStudy study, long clusters)
+    {
+        bool keepsClusters = ClustersInProfile is not null
+            && (text.World.Find(WorldFormat.Nodes.Key) is null
+                || CountOf(Role.Collection) >= CountInProfile(Role.Collection));
+        bool hasLoad = KeyPath.Values(profile.World, "pipeline.workload.rate").Any();
+        YamlNode? own = Yaml.At(study.At, Yaml.Mapping(("clusters", keepsClusters ? ClustersInProfile : clusters),
+            ("workload", hasLoad ? null : Yaml.Mapping(("rate", AssumedRate)))));
+        YamlNode?[] lower = StudyMigration.Pipeline(
+            study.At, clusters, ProfileName.IsPath(text.Profile.Text) ? PipelineOfProfile : null) ?? [own];
+        return Layers.Merged(PipelineFormat.Section, text.At, [.. lower, text.World.Find(WorldFormat.Pipeline.Key)]);
+    }
 
     /// <summary>Picks a role's lowest-weight nodes as joiners; ties go to the last by name.</summary>
     private IEnumerable<NodeSpec> JoinersOf(Role role, PipelineSpec pipeline, StudyJoiners? joiners)

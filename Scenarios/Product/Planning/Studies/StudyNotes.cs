@@ -13,9 +13,7 @@ internal static class StudyNotes
     [
         .. variants[0].Clock.Notes, .. Once(variants, one => [.. one.Network.Notes, .. one.Waves.Notes]),
         .. variants[0].Period.Notes,
-        .. Once(variants, one => [.. OldBackups(one).Select(text => new Note("backups", text)),
-            .. FewAffectedChunks(one), .. NeverReady(one), .. OpenEnd(one.Study), .. ShortSoak(one),
-            .. StudyOutages.Notes(one)]),
+        .. Once(variants, one => [.. FewAffectedChunks(one), .. NeverReady(one), .. StudyOutages.Notes(one)]),
         .. WeakSafeguards([.. variants[0].All]),
     ];
 
@@ -27,9 +25,8 @@ internal static class StudyNotes
         return
         [
             .. Of("short-window", one => one.Period.ShortWindow is { } text ? [new Note("window", text)] : []),
-            .. Of("old-backups", one => OldBackups(one).Select(text => new Note("backups", text))),
             .. Of("few-affected-chunks", FewAffectedChunks), .. Of("never-ready", NeverReady),
-            .. Of("short-soak", ShortSoak), .. Of("time-offline", StudyOutages.Notes),
+            .. Of("time-offline", StudyOutages.Notes),
         ];
     }
 
@@ -55,39 +52,6 @@ internal static class StudyNotes
     private static IEnumerable<string> Once(IReadOnlyList<RealStudy> all, Func<RealStudy, IEnumerable<Note>> notes) =>
         PlanNotes.Once(all, one => one.Variant.Set.Name, notes);
 
-    private static IEnumerable<string> OldBackups(RealStudy real)
-    {
-        if (real.Study.RestoreRate is not { } rate) yield break;
-        string age = $"'backup-age: {FlowText.Of(real.Study.Restores!.Find("backup-age")!)}'";
-        if (real.Study.Observe < rate.OldestBackup && !real.Period.IsWritten)
-        {
-            yield return $"{age} is longer than 'observe'; later restores can diverge too, so the rate is too low; "
-                + $"to count them, write 'observe: {StudyText.Of(rate.OldestBackup)}'";
-        }
-        else if (real.Clock.HasRealDurations)
-        {
-            if (real.Study.Observe is not null || rate.OldestBackup <= real.Clock.RestoreTail) yield break;
-            yield return $"{age} is more than ten times the rollout, and the window follows restores only for "
-                + $"{StudyText.Interval(real.Clock.RestoreTail)} after activation; later ones can diverge too, so the "
-                + "rate is too low; to count them, write a rollout ('over') of at least a tenth of that age";
-        }
-        else if (rate.OldestBackup >= real.WindowUntil)
-        {
-            yield return $"{age} reaches back before the start of the run, whose divergence window ends at "
-                + $"{StudyText.Span(real.WindowUntil)}, so "
-                + (rate.YoungestBackup >= real.WindowUntil ? "every restore returns" : "most restores return")
-                + " the node to its earliest state, from before activation; for backups from both sides of "
-                + "activation write a shorter age, such as 1m..6m, or the rollout's real duration under 'over'";
-        }
-        else if (rate.YoungestBackup + rate.OldestBackup > real.ActivationTime.Times(2))
-        {
-            yield return $"{age} is capped at the start of the run, "
-                + $"{StudyText.Span(StudySchedule.Seconds(real.ActivationTime))} before activation; a restore soon "
-                + "after activation re-executes too few old blocks, so the rate is too low, and levels off in a "
-                + "sweep; write a longer rollout ('over')";
-        }
-    }
-
     /// <summary>Warns about safeguards that change the runs, but cannot protect them in any set.</summary>
     private static IEnumerable<string> WeakSafeguards(WrittenStudy[] studies)
     {
@@ -108,20 +72,6 @@ internal static class StudyNotes
                 + "acts as 'gate: true'";
     }
 
-    private static IEnumerable<Note> OpenEnd(WrittenStudy study) =>
-        study is { TimesVerifiers: true, Procedure.OpenEnd: { } text } ? [new Note(text, text)] : [];
-
-    private static IEnumerable<Note> ShortSoak(RealStudy real)
-    {
-        if (real.Study.Rollout is { Canary: null } or { Gate: null or { Check: Upgrades.GateCheck.OwnResult } }
-            || !real.Study.Strategies.Any(one => one.RollsOutExecution)
-            || real.Study.Rollout.WaitsForCatchUp || real.Network.LoadState <= real.Waves.CanaryLead)
-            yield break;
-        yield return new Note("short soak", $"an execution node can need {StudyText.Span(real.Network.LoadState)} to "
-            + "load its state, so the health gate can pass a canary that has executed nothing; write a longer 'soak', "
-            + "or 'wait-for: caught-up'");
-    }
-
     private static IEnumerable<Note> NeverReady(RealStudy real)
     {
         bool hasOldJoiners = real.Study.Joiners?.OnOldImage > 0
@@ -138,7 +88,7 @@ internal static class StudyNotes
         if (real.Study.Change.Bug is not { ChunksAffected: > 0 and var share }) yield break;
         // Warn below this expected number of affected chunks. It is lower for rollouts of an hour or more, where a
         // small risk is a valid result.
-        double enough = real.Clock.HasRealDurations || real.Clock.HasLongOutages ? 0.05 : 1;
+        double enough = real.Clock.HasLongTimes ? 0.05 : 1;
         // An upper bound on chunks per second: every view has a block with its system chunk, and every transaction its
         // own collection.
         double perSecond = (1 / real.Network.TargetView.TotalSeconds)

@@ -45,7 +45,8 @@ internal static class StudyOutages
         bool upgradesScripts = network.PipelineSpec.Workload.ScriptsPerMillion > 0
             && study.Rollout.RolesInWaves(StrategySetup.Hcu).Contains(Role.Access);
         return study.Strategies.All(one => one == StrategySetup.Hcu) && !upgradesScripts
-            && study is { Restores: null, Joiners: null, Change: { Bug: null, Rules: null }, Procedure.Outdated: null }
+            && (study.Restores is null || !OldPlanning.CutsBackups)
+            && study is { Joiners: null, Change: { Bug: null, Rules: null }, Procedure.Outdated: null }
             && study.Rollout is { CrossesSwitchover: false, TestsLiveness: false, Canary: null, Never: 0 }
             && study.Rollout is { Gate: null, Soak.Nanoseconds: 0 }
             && study.Change.Costs == ReleaseCosts.None;
@@ -127,7 +128,8 @@ internal static class StudyOutages
                 + "nodes are offline at once, so finalization may stall; to take only execution nodes offline, write "
                 + "'of: { role: execution, count: 1 }' under 'restarts'");
         double across = share * Selected(real.Variant, Role.Execution);
-        if (across is > 0 and < Seldom && real.Study is { Rollout.Staged: null, Change.Bug: null })
+        if (across is > 0 and < Seldom && restarts.ReturnsWithNewImage
+            && real.Study is { Rollout.Staged: null, Change.Bug: null })
             yield return new Note("seldom across", "an execution node is offline at the activation in only "
                 + Invariant($"1 of {1 / across:N0} runs; for the risk of such a return, write 'every: ")
                 + $"{RestartFormat.OncePerUpgrade}' under 'restarts'");

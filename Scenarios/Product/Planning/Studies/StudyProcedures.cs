@@ -30,8 +30,7 @@ internal static class StudyProcedures
                 + "'time-compression: 1', which is slow for a long rollout"
                 + (factor is null ? ", or an 'over' of under an hour" : ""));
         if (study is { OwnAtHeight: { } atHeight, IsRealAroundHeight: false } && factor > 1)
-            throw atHeight.At.Error("a procedure runs in real time; write 'real-time: around-height', or remove "
-                + "'time-compression'");
+            throw atHeight.At.Error("a procedure runs in real time; remove 'real-time' or 'time-compression'");
     }
 
     /// <summary>A sentence on each procedure of a study.</summary>

@@ -6,6 +6,11 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>The part of the timeline before the first wave.</summary>
 internal sealed partial class StudySchedule
 {
+    /// <summary>The real time for backups to age, so that the first node with the new image can restore the oldest.
+    /// </summary>
+    private SimDuration BackupLead =>
+        clock.HasRealDurations || !OldPlanning.CutsBackups ? clock.RestoreTail : SimDuration.Zero;
+
     /// <summary>
     /// Plans the time before the first wave if the rollout is too short to compress. Allows only the minimum time that
     /// the protocol needs.
@@ -13,11 +18,12 @@ internal sealed partial class StudySchedule
     private Lead ShortestLead()
     {
         SimDuration dkg = TimeOf(3 * dkgPhaseViews);
-        // Leave time for backups to age. This is nonzero only when planning as FlowSim 0.2.0 did.
-        SimDuration backups = clock.HasRealDurations ? clock.Simulated(clock.RestoreTail) : SimDuration.Zero;
-        SimDuration history = Seconds(backups + SimDuration.Max(SimDuration.Zero,
-            SimDuration.Max(variants.Max(one => one.Study.Rollout.Staged) ?? SimDuration.Zero, Reach)
-                - LongestRollout));
+        // How long before the rollout's end a node that computes results may first have the new image.
+        SimDuration early = SimDuration.Max(variants.Max(one => one.Study.Rollout.Staged) ?? SimDuration.Zero, Reach);
+        if (OldPlanning.CutsBackups || variants.Any(one => one.Study.Strategies.Any(own => own.RollsOutExecution)))
+            early = SimDuration.Max(early, LongestRollout);
+        SimDuration history =
+            Seconds(SimDuration.Max(SimDuration.Zero, clock.Simulated(BackupLead) + early - LongestRollout));
         SimDuration setup = SimDuration.Max(Scaled(12), history - Seconds(dkg));
         if (!HasSwitchover)
             return new Lead(setup, 0, 0, Seconds(SimDuration.Max(history, seal + seal + TimeOf(SafetyThreshold))));
@@ -38,9 +44,7 @@ internal sealed partial class StudySchedule
     /// <param name="rollout">The rollout's real length.</param>
     private Lead ProportionalLead(SimDuration rollout)
     {
-        // The first node to get the new image must be able to restore a backup of the maximum age, so the run begins
-        // early enough for that backup to exist.
-        SimDuration history = (clock.HasRealDurations ? clock.RestoreTail : SimDuration.Zero) + SimDuration.Max(
+        SimDuration history = BackupLead + SimDuration.Max(
             SimDuration.Zero, SimDuration.Max(variants.Max(one => one.Real.Study.Rollout.Staged) ?? SimDuration.Zero,
                 clock.Real(Reach)) - rollout);
         SimDuration until = clock.Exact(SimDuration.Max(history, rollout.Times(1, HasSwitchover ? 3 : 10)));

@@ -14,6 +14,7 @@ internal sealed class StudyWaves
 {
     private static readonly SimDuration UsualLength = SimDuration.FromSeconds(180);
 
+    private readonly WrittenStudy study;
     private readonly StudyRollout rollout;
     private readonly StudyNetwork network;
     private readonly WrittenProcedure? own;
@@ -22,14 +23,15 @@ internal sealed class StudyWaves
     /// <summary>The slot of verification nodes that come first or last; null if they do not.</summary>
     private readonly SimDuration? verifierSlot;
 
-    /// <summary>The role whose waves need the longest slots; null if <c>over</c> does not bind them.</summary>
+    /// <summary>The role whose waves, as they are written, need the longest slots; null if <c>over</c> does not bind
+    /// them.</summary>
     private readonly RoleWaves? bottleneck;
 
     /// <summary>Plans each role's waves.</summary>
     public StudyWaves(WrittenStudy study, StudyNetwork network)
     {
-        (rollout, this.network, own) = (study.Rollout, network, study.OwnWaves);
-        roles = RolesFormat.All.ToDictionary(role => role, role => new RoleWaves(role, rollout, network));
+        (this.study, rollout, this.network, own) = (study, study.Rollout, network, study.OwnWaves);
+        roles = RolesFormat.All.ToDictionary(role => role, role => Plan(role, rollout));
         RoleWaves[] upgraded = [.. rollout.Roles.Listed.Select(role => roles[role])];
         Batches = upgraded.Max(role => role.Batches);
         if (study.GoesOneByOne)
@@ -43,9 +45,12 @@ internal sealed class StudyWaves
         }
         else
         {
-            RoleWaves slowest = upgraded.MaxBy(role => (role.LeastSlot, role.Batches))!;
-            if (study.HasWaves) bottleneck = slowest;
+            RoleWaves slowest = Slowest(rollout);
+            if (study.HasWaves) bottleneck = Slowest(AsWritten);
             Over = rollout.Over?.Time ?? UsualOver(slowest);
+            // An implied wait refuses no file, so the waves take the time that it needs.
+            IsLengthened = study.HasWaves && Over < slowest.LeastSlot.Times(rollout.Due.Count);
+            if (IsLengthened) Over = slowest.LeastSlot.Times(rollout.Due.Count);
             if (own?.Within > Over) Over = own.Within.Value;
             Length = Over + rollout.Soak.Times(rollout.Due.Count);
         }
@@ -55,6 +60,10 @@ internal sealed class StudyWaves
 
     /// <summary>The time for all waves and their soak times.</summary>
     public SimDuration Length { get; }
+
+    /// <summary>Whether the waves take longer than the written <c>over</c>, as they wait for nodes to catch up.
+    /// </summary>
+    public bool IsLengthened { get; }
 
     /// <summary>The shortest <c>over</c> into which the waves fit.</summary>
     public SimDuration LeastOver => bottleneck?.LeastSlot.Times(rollout.Due.Count) ?? SimDuration.Zero;
@@ -100,7 +109,11 @@ internal sealed class StudyWaves
     }
 
     /// <summary>The time for all slots.</summary>
-    private SimDuration Over { get; }
+    public SimDuration Over { get; }
+
+    /// <summary>The rollout without a wait that is only implied.</summary>
+    private StudyRollout AsWritten =>
+        rollout.IsWaitWritten ? rollout : rollout with { WaitsForCatchUp = false, LeavesTimeToLoad = false };
 
     public RoleWaves Of(Role role) => roles[role];
 
@@ -124,6 +137,11 @@ internal sealed class StudyWaves
 
     private static int FirstUsed(RoleWaves role) => role.Used.Count > 0 ? role.Used[0] : 0;
 
+    private RoleWaves Plan(Role role, StudyRollout settings) => new(role, settings, network, study.HasWavesOf(role));
+
+    private RoleWaves Slowest(StudyRollout settings) =>
+        rollout.Roles.Listed.Select(role => Plan(role, settings)).MaxBy(role => (role.LeastSlot, role.Batches))!;
+
     private SimDuration UsualOver(RoleWaves role) =>
         SimDuration.Max(UsualLength, role.LeastSlot.Times(rollout.Due.Count));
 
@@ -146,11 +164,12 @@ internal sealed class StudyWaves
     /// <summary>The edits that can each make the waves of all roles fit into a slot.</summary>
     private IEnumerable<string> EditsToFit(SimDuration slot)
     {
-        StudyRollout unlimited = rollout with { MaxOffline = StudyFormat.Everything };
-        if (rollout.Roles.Listed.All(role => new RoleWaves(role, unlimited, network).LeastSlot <= slot))
+        StudyRollout unlimited = AsWritten with { MaxOffline = StudyFormat.Everything };
+        if (rollout.Roles.Listed.All(role => Plan(role, unlimited).LeastSlot <= slot))
             yield return "a larger 'max-offline'";
         SimDuration downtime = network.Downtime - network.StartUp;
-        if (rollout.Roles.Listed.All(role => roles[role].LeastSlot - downtime.Times(roles[role].Batches) < slot))
+        if (rollout.Roles.Listed.Select(role => Plan(role, AsWritten))
+            .All(role => role.LeastSlot - downtime.Times(role.Batches) < slot))
             yield return "a shorter 'downtime' under 'operators'";
     }
 
@@ -196,7 +215,7 @@ internal sealed class StudyWaves
             // rollout as instant, and reject the staging as redundant.
             Waves = isTimed || hasSoak || rollout.Staged is not null ? waves : [],
             Gate = role.Gate,
-            WaitsForCatchUp = rollout.WaitsForCatchUp && (role.Limit is not null || role.Gate is not null || hasSoak),
+            WaitsForCatchUp = role.WaitsForCatchUp && (role.Limit is not null || role.Gate is not null || hasSoak),
         };
     }
 

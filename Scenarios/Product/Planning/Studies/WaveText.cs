@@ -69,7 +69,7 @@ internal static class WaveText
             : $"The waves have {Numbers(execution.Sizes)} nodes.";
         string after = rollout.Soak > SimDuration.Zero ? $"{Interval(rollout.Soak)} after" : "as soon as";
         yield return $"The next wave begins {after} the last upgraded node has "
-            + (rollout.WaitsForCatchUp ? "caught up" : "started")
+            + (waves.Of(Role.Execution).WaitsForCatchUp ? "caught up" : "started")
             + (rollout.Gate == RolloutGate.OwnResult ? ", but not before its result can be compared." : ".");
         yield return $"The schedule allows up to {Interval(real.Clock.Real(simulated.OneByOne!.WaveLength))} for a "
             + "wave.";

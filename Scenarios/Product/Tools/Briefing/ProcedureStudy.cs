@@ -142,7 +142,8 @@ internal sealed class ProcedureStudy(BriefOrder order)
     private YamlMapping Precautions(VerifierTiming best) => Scenario("precautions",
         "Do staging, restores and joins make execution nodes diverge?",
         Math.Clamp(FewestSeeds, order.FewerSeeds, order.Seeds)).With(Mapping(
-            ("decides", List(WindowMetrics.Diverged.Name)),
+            // Restores this frequent would leave no node to seal if each loaded its state for minutes.
+            ("processing", Mapping(("load-state", "8s"))), ("decides", List(WindowMetrics.Diverged.Name)),
             (StudyFormat.Key.Key, Study(Math.Max(order.ChunksAffected, 10_000), FailureCause.Diagnosis)
                 .With("restarts", Mapping(("every", Stress))).With(best.Written)),
             ("sets", List(Set(Careful, null), Set(Staged, Mapping(("rollout", Mapping(("staged", StagedFor))))),

@@ -68,9 +68,6 @@ public sealed partial class EveryFindingTests
         ["spork"] = () => Upgrade(Run([]), arm => arm with { Recovery = new([], [new(0, Bound.None)], 0, 1, 0) }),
         ["no-effect"] = () => Plain() with { IdleKeys = [new("network.jitter", "there is one node", "remove it")] },
         ["ignored-flag"] = () => Plain() with { IgnoredFlags = ["--chunk-alpha is not applied: it has no value."] },
-        ["verifiers-stop"] = () => Upgrade(Run([]), arm => arm with { HasStoppingVerifiers = true }) is var result
-            ? result with { Divergence = result.Divergence! with { PlannedActivation = At(100) } }
-            : result,
         ["stuck-nodes"] = () => Upgrade(Run([Case(CaseKind.Restart, 150) with { IsStuck = true }])),
         ["unplanned-change"] = () => Upgrade(Logged(log => log with { Heights = new ChainHeights(9, 9, null, 5) })),
         ["outside-window"] = () => Upgrade(Run([Case(CaseKind.Restart, 420, diverged: 430)])),

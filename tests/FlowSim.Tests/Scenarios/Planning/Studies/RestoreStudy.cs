@@ -11,9 +11,12 @@ internal static class RestoreStudy
             question: How often do restored execution nodes diverge?
             profile: mainnet-2026
             nodes: { consensus: 4, collection: 1, execution: 6, verification: 3, access: 1 }
+            pipeline: { workload: { rate: 0.5 } }
+            processing: { load-state: 8s }
             seeds: {{seeds}}
             upgrade-study:
               strategies: [{{strategies}}]
+              verifiers: like-execution
               change: { chunks-affected: {{chunks}} }
               rollout: { waves: 2, over: 2m }
               restores: { every: 10m, backup-age: {{backupAge}} }

@@ -12,9 +12,26 @@ internal static class SomeStudy
     public static string Text(string study, params string[] keys) =>
         "format: 2\nscenarios:\n  - name: study\n    question: Why?\n    profile: mainnet-2025\n"
         + $"    upgrade-study: {{ {study} }}\n    "
-        + string.Join("\n    ", keys.Append(Small).Append("seeds: [1]")
-            .DistinctBy(key => key.Split(':')[0]))
+        + string.Join("\n    ", keys.Append(Small).Append("seeds: [1]").Append(LightLoad)
+            .DistinctBy(key => key.Split(':')[0]).Select(key => Quick(key, study)))
         + "\n";
+
+    /// <summary>Gives a pipeline the light load and a ledger service, unless it has its own.</summary>
+    private static string Quick(string key, string study)
+    {
+        if (!key.StartsWith("pipeline: {", StringComparison.Ordinal)) return key;
+        if (study.Contains("orderings")) return key == LightLoad ? "" : key;
+        return Having(Having(key, "workload", "rate", "0.5"), "switches", "ledger", "service");
+
+        static string Having(string pipeline, string section, string name, string value)
+        {
+            if (pipeline.Contains($" {name}:")) return pipeline;
+            string outer = pipeline.Split("node-switches")[0];
+            int at = outer.IndexOf($" {section}: {{", StringComparison.Ordinal);
+            return at >= 0 ? pipeline.Insert(at + section.Length + 4, $" {name}: {value},")
+                : pipeline.Insert("pipeline: {".Length, $" {section}: {{ {name}: {value} }},");
+        }
+    }
 
     public static IReadOnlyList<PlannedRun> Runs(string study, params string[] keys) =>
         Plan.Of(ScenarioFile.Of("s.yaml", Text(study, keys)));

@@ -28,10 +28,9 @@ public sealed class StudyDefaultTests
     [Test]
     public void The_plan_lists_each_with_both_values_unless_the_file_sets_it()
     {
-        Assert.That(Listed(Everything), Does.Contain("swap-delay 20s (median 5m)")
-            .And.Contain("ledger service (in-process)").And.Contain("workload.rate 0.5 (5)"));
-        Assert.That(Listed($"{Everything}, operators: {{ swap-delay: 1m }}", "pipeline: { workload: { rate: 1 } }"),
-            Does.Not.Contain("swap-delay").And.Not.Contain("rate").And.Contain("downtime"));
+        Assert.That(Listed(Everything), Does.Contain("swap-delay 20s (median 5m)"));
+        Assert.That(Listed($"{Everything}, operators: {{ swap-delay: 1m }}"),
+            Does.Not.Contain("swap-delay").And.Contain("downtime"));
     }
 
     /// <summary>A default that the expansion gains must be added to the table.</summary>
@@ -41,7 +40,11 @@ public sealed class StudyDefaultTests
         YamlMapping expanded = Runs(Everything)[0].Scenario.Expansion!;
         string[] added = [.. ((string[])["pipeline", "network", "protocol", "epoch", "may-halt", "upgrade"])
             .SelectMany(key => expanded.Find(key) is { } value ? Leaves(value, key) : [])];
-        string[] asked = ["protocol.members", "upgrade.initial", "epoch.target-view-time"];
+        string[] asked =
+        [
+            "protocol.members", "upgrade.initial", "epoch.target-view-time", "pipeline.workload.rate",
+            "pipeline.switches.ledger",
+        ];
         Assert.That(added.Where(path => !path.EndsWith("crash-every", StringComparison.Ordinal))
             .Except(asked),
             Is.Not.Empty.And.SubsetOf(StudyDefaults.All.Select(one => one.Path)));

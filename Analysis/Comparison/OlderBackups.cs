@@ -1,0 +1,73 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Faults;
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>The random restores of a run whose backups are older than its chain.</summary>
+/// <remarks>A restored node then executes too few old blocks, and the run ends while such backups are still in use. So
+/// its simulated divergence is a lower bound, and the calculated risk adds the blocks that are missing.</remarks>
+internal sealed class OlderBackups
+{
+    /// <summary>Backups up to this age lose too little on a young chain to qualify a rate.</summary>
+    public static readonly SimDuration Young = SimDuration.FromSeconds(600);
+
+    /// <summary>The exposure before a divergence, and the harms that can follow one.</summary>
+    private static readonly MetricDefinition[] Consequences =
+    [
+        ExposureMetrics.Starts, ExposureMetrics.Risk.Metric, WindowMetrics.Halted, WindowMetrics.IncorrectSeal,
+        WindowMetrics.HaltOrIncorrectSeal, HealthObserver.Symptoms,
+    ];
+
+    private readonly Measurement run;
+    private readonly RunSpec plan;
+    private readonly List<DueEvent> restores = [];
+
+    private OlderBackups(Measurement run, RunSpec plan, RestoreRate rate)
+    {
+        (this.run, this.plan) = (run, plan);
+        Nodes = [.. rate.Nodes.Members.ToArray().Select(node => plan.Nodes[node].Role)
+            .Where(role => role is Role.Execution or Role.Verification)
+            .Where(role => StructuralZeros.Of([plan], role, CaseKind.Restore, null) is null)];
+        EventScreen.OfRestores(plan, Role.Execution, new Window(SimTime.Zero, run.Upgrade!.End))!
+            .AddDue(run.Key.Seed, restores);
+    }
+
+    /// <summary>The role of each node that such a backup could make diverge.</summary>
+    public IReadOnlyList<Role> Nodes { get; }
+
+    /// <summary>Null if the run holds its backups' age, or if no restore can make a node diverge.</summary>
+    public static OlderBackups? Of(Measurement run, RunSpec? plan)
+    {
+        if (plan?.Upgrade?.Operators.Restores is not { } rate) return null;
+        SimTime activation = run.Upgrade!.Changes.Min(change => change.PassedAt) ?? run.Upgrade.End;
+        bool isYoung = rate.OldestBackup.Times(rate.Compression ?? 1) <= Young;
+        if (isYoung || SimTime.Zero + rate.OldestBackup <= activation) return null;
+        return new OlderBackups(run, plan, rate) is { Nodes.Count: > 0 } older ? older : null;
+    }
+
+    /// <summary>Whether the backups' whole age could raise a metric.</summary>
+    public static bool Understate(MetricDefinition metric, Measurement run) => !RatioOfSums.IsZero(run, metric.Name)
+        && (DivergenceCaps.Metrics.Contains(metric) || Consequences.Contains(metric));
+
+    /// <summary>A case that might have diverged with the whole age is censored.</summary>
+    public static WindowedCase Censor(WindowedCase one) =>
+        one is { Outcome: CaseOutcome.NotDiverged, Case: { Kind: CaseKind.Restore, Exposure: not null } }
+            ? one with { Outcome = CaseOutcome.Censored }
+            : one;
+
+    /// <summary>The blocks from before the run that an execution node would also have executed after a start.</summary>
+    public long CountMissingBlocks(DivergenceCase start)
+    {
+        if (start.Kind is not CaseKind.Restore || CountedRun.TriedAbove(start, run) is not null) return 0;
+        if (run.Upgrade!.Changes is not [{ Height: { } height, PassedAt: { } passed }]) return 0;
+        int node = Absences.IndexOf(plan, start);
+        // A node that joined has no backup from before that.
+        if (plan.Nodes[node].FirstEpoch > 0) return 0;
+        DueEvent restore = restores.LastOrDefault(due => due.Node == node && due.At <= start.BeganAt);
+        double seconds = Math.Max(0, restore.Age.TotalSeconds - restore.At.TotalSeconds);
+        return (long)(seconds * height / passed.TotalSeconds);
+    }
+}

@@ -1,0 +1,17 @@
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>The values that stored studies of earlier releases imposed on their profile.</summary>
+internal static class StudyMigration
+{
+    /// <summary>The layers of <c>pipeline</c> below the scenario's own; null for a study of this release.</summary>
+    /// <param name="ofOwnProfile">The <c>pipeline</c> of a user's profile; null for a built-in one.</param>
+    public static YamlNode?[]? Pipeline(Place at, long clusters, YamlNode? ofOwnProfile)
+    {
+        if (!OldPlanning.OverridesPipeline) return null;
+        YamlMapping usual = Yaml.Mapping(("clusters", clusters), ("workload", Yaml.Mapping(("rate", 0.5))),
+            ("switches", Yaml.Mapping(("ledger", "service"))));
+        return [Yaml.At(at, usual), ofOwnProfile];
+    }
+}

@@ -1,0 +1,25 @@
+using FlowSim.Analysis.Comparison;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>The part of the timeline after the observation window.</summary>
+internal sealed partial class StudySchedule
+{
+    /// <summary>The longest time that nodes need to return from their time offline; zero without one.</summary>
+    public SimDuration Overtime => variants.Max(StudyOutages.Overtime);
+
+    /// <summary>How much longer a restored node takes than a restarted one, to load its state and catch up.</summary>
+    public SimDuration Reloading =>
+        Seconds(variants.Max(one => one.Network.LoadRestored - one.Network.LoadState).Times(5, 4));
+
+    /// <summary>Until when runs wait for nodes that went offline before a time.</summary>
+    /// <remarks>A single outage ends at the activation, so its node mostly returns while the window is open.</remarks>
+    public SimDuration WithOvertime(SimDuration until) => variants.Max(one =>
+        one.Study.Restarts is { Every: null } && !OldPlanning.AddsOvertimeAlways
+            ? SimDuration.Max(until, Activated(one) + StudyOutages.Overtime(one))
+            : until + StudyOutages.Overtime(one));
+
+    /// <summary>The earliest end of a run whose window closes at a time.</summary>
+    public SimDuration EndAfter(SimDuration until) =>
+        Seconds(WithOvertime(until) + Reloading + Pause + TimeOf(LongestMemory) + DivergenceWindow.FollowUp);
+}
