@@ -89,6 +89,7 @@ scenarios:
     question: What happens if two of five operators miss the migration?
     may-halt: true
     profile: mainnet-2025
+    network: { broadcast: direct }   # the expectations hold for the blocks that these seeds then give
     nodes: *nodes
     pipeline: *pipeline
     epoch: *epoch

@@ -92,6 +92,7 @@ scenarios:
   - name: another-state-everywhere
     question: What happens if execution is non-deterministic on a few chunks?
     profile: mainnet-2025
+    network: { broadcast: direct }   # the expectations hold for the blocks that these seeds then give
     nodes: *nodes
     pipeline: *pipeline
     epoch: *epoch

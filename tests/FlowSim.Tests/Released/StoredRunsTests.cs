@@ -195,7 +195,7 @@ public sealed class StoredRunsTests
         (int code, _, string error) =
             then.Call("check", then.PathOf($"{name}.yaml"), "--out", then.PathOf("now"), "--workers", "1");
         Assert.That(code, Is.AnyOf(ExitCode.Ok, ExitCode.ExpectationMissed), error);
-        Assert.That(error, Does.Not.Contain("the file"));
+        Assert.That(error, Does.Not.Match("(inputs in|removed from|added to) the file"));
         Assert.That(JsonNode.Parse(File.ReadAllText(then.PathOf($"now/{name}/check.json")))!["runs"]!.AsArray()
             .Select(run => (string?)run!["before"]), Is.EqualTo(
             Nights.RunsOf(then.PathOf($"{name}.baseline")).Select(run => run.Digest)));

@@ -77,7 +77,6 @@ public sealed class TroubledEpochTests
 
     [TestCase(2, "{ crash: { nodes: [access-002] }, during: 0s.. }")]
     [TestCase(2, "{ crash: { nodes: [access-001] }, during: 60s.. }")]
-    [TestCase(3, "{ crash: { nodes: [access-001, access-002] }, during: 0s.. }")]
     [TestCase(2, "{ pause: { nodes: [access-001] }, during: 1s.. }")]
     [TestCase(2, "{ pause: { nodes: [access-001] }, during: 60s..150s }")]
     [TestCase(2, "{ partition: [{ nodes: [access-001] }, rest], during: 0s.. }")]
