@@ -534,12 +534,13 @@ scenarios:
           protocol-versions: [0, 3]
           behaviours: [ { name: metering, sensitivity: 1, protocol-version: 3 } ]
       strategy: { name: protocol-version }
+      # Waiting for each node to catch up would take the rollouts past the activation.
       rollouts:
-        - { image: new, of: { role: consensus, count: 8 }, from: 10s, window: 80s, max-offline: 20% }
-        - { image: new, of: { role: collection }, from: 10s, window: 80s, max-offline: 20% }
-        - { image: new, of: { role: execution }, from: 10s, window: 60s, max-offline: 25% }
-        - { image: new, of: { role: verification }, from: 10s, window: 80s, max-offline: 20% }
-        - { image: new, of: { role: access }, from: 10s, window: 80s, max-offline: 50% }
+        - { image: new, of: { role: consensus, count: 8 }, from: 10s, window: 80s, max-offline: 20%, wait-for: started }
+        - { image: new, of: { role: collection }, from: 10s, window: 80s, max-offline: 20%, wait-for: started }
+        - { image: new, of: { role: execution }, from: 10s, window: 60s, max-offline: 25%, wait-for: started }
+        - { image: new, of: { role: verification }, from: 10s, window: 80s, max-offline: 20%, wait-for: started }
+        - { image: new, of: { role: access }, from: 10s, window: 80s, max-offline: 50%, wait-for: started }
       operators: { downtime: 3s }
     seeds: 1..2
     duration: { time: 210s }

@@ -155,6 +155,7 @@ scenarios:
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
+    processing: { load-state: 8s }   # the restored node must be back within the run
     epoch: &long { views: 1000, target-view-time: 800ms }
     protocol: *boundary-80
     upgrade:
@@ -181,6 +182,7 @@ scenarios:
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
+    processing: { load-state: 8s }   # the restored node must be back within the run
     epoch: *long
     protocol: &version-80
       staking-views: 900
@@ -207,6 +209,7 @@ scenarios:
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
+    processing: { load-state: 8s }   # the restored node must be back within the run
     epoch: *long
     protocol: *version-80
     upgrade:

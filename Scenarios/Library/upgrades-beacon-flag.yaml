@@ -29,9 +29,10 @@ scenarios:
         - { name: old, version: 0.41.0 }
         - { name: both, version: 0.42.0, behaviours: [ { name: metering, sensitivity: 1, from-version: 0.42.0 } ] }
       strategy: { name: beacon-flag, flips: at-height }
+      # Waiting for each node to catch up would take the rollouts past the boundary.
       rollouts: &before
-        - { image: both, of: { role: execution }, from: 5s, window: 30s, max-offline: 20% }
-        - { image: both, of: { role: verification }, from: 5s, window: 30s, max-offline: 20% }
+        - { image: both, of: { role: execution }, from: 5s, window: 30s, max-offline: 20%, wait-for: started }
+        - { image: both, of: { role: verification }, from: 5s, window: 30s, max-offline: 20%, wait-for: started }
       operators: &operators { downtime: 5s }
     seeds: 1..3
     duration: { time: 180s }

@@ -30,12 +30,13 @@ scenarios:
           protocol-versions: [0, 3]
           behaviours: [ { name: metering, sensitivity: 1, protocol-version: 3 } ]
       strategy: { name: protocol-version }
+      # Waiting for each node to catch up would take the rollouts past the activation.
       rollouts:
-        - { image: new, of: { role: consensus }, from: 5s, window: 70s, max-offline: 15% }
-        - { image: new, of: { role: collection }, from: 5s, window: 70s, max-offline: 25% }
-        - { image: new, of: { role: access }, from: 5s, window: 70s, max-offline: 34% }
-        - { image: new, of: { role: execution }, from: 5s, window: 70s, max-offline: 20% }
-        - { image: new, of: { role: verification }, from: 5s, window: 70s, max-offline: 20% }
+        - { image: new, of: { role: consensus }, from: 5s, window: 70s, max-offline: 15%, wait-for: started }
+        - { image: new, of: { role: collection }, from: 5s, window: 70s, max-offline: 25%, wait-for: started }
+        - { image: new, of: { role: access }, from: 5s, window: 70s, max-offline: 34%, wait-for: started }
+        - { image: new, of: { role: execution }, from: 5s, window: 70s, max-offline: 20%, wait-for: started }
+        - { image: new, of: { role: verification }, from: 5s, window: 70s, max-offline: 20%, wait-for: started }
       operators: &operators { downtime: 5s, swap-delay: 40s }
     seeds: 1..3
     duration: { time: 200s }
@@ -66,9 +67,10 @@ scenarios:
           execution-versions: [0, 1]
           behaviours: [ { name: metering, sensitivity: 1, execution-version: 1 } ]
       strategy: { name: component-versions }
+      # Waiting for each node to catch up would take the rollouts past the activation.
       rollouts:
-        - { image: new, of: { role: execution }, from: 5s, window: 70s, max-offline: 20% }
-        - { image: new, of: { role: verification }, from: 5s, window: 70s, max-offline: 20% }
+        - { image: new, of: { role: execution }, from: 5s, window: 70s, max-offline: 20%, wait-for: started }
+        - { image: new, of: { role: verification }, from: 5s, window: 70s, max-offline: 20%, wait-for: started }
       operators: *operators
     seeds: 1..3
     duration: { time: 200s }

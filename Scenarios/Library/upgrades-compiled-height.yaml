@@ -21,9 +21,10 @@ scenarios:
         - { name: old, version: 0.41.0 }
         - { name: at-80, version: 0.42.0, behaviours: [ { name: metering, sensitivity: 1, from-height: 80 } ] }
       strategy: { name: compiled-height }
+      # Waiting for each node to catch up would take the rollouts past the height.
       rollouts:
-        - { image: at-80, of: { role: execution }, from: 5s, window: 40s, max-offline: 20% }
-        - { image: at-80, of: { role: verification }, from: 5s, window: 40s, max-offline: 20% }
+        - { image: at-80, of: { role: execution }, from: 5s, window: 40s, max-offline: 20%, wait-for: started }
+        - { image: at-80, of: { role: verification }, from: 5s, window: 40s, max-offline: 20%, wait-for: started }
       operators: &operators { downtime: 5s }
     seeds: 1..3
     duration: { time: 160s }

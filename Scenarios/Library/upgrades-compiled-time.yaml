@@ -13,6 +13,7 @@ scenarios:
     profile: mainnet-2025
     nodes: &nodes { consensus: 7, collection: 4, execution: 5, verification: 12, access: 3 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
+    processing: { load-state: 8s }   # the restored node must be back within the run
     epoch: &epoch { views: 1000, target-view-time: 800ms }
     faults: [ { crash: { nodes: [execution-001] }, during: 60s..80s } ]
     upgrade:
@@ -20,9 +21,10 @@ scenarios:
         - { name: old, version: 0.41.0 }
         - { name: fork, version: 0.42.0, behaviours: [ { name: osaka, sensitivity: 1, from-time: 70s } ] }
       strategy: { name: compiled-time }
+      # Waiting for each node to catch up would take the rollouts past the activation.
       rollouts:
-        - { image: fork, of: { role: execution }, from: 5s, window: 35s, max-offline: 20% }
-        - { image: fork, of: { role: verification }, from: 5s, window: 35s, max-offline: 20% }
+        - { image: fork, of: { role: execution }, from: 5s, window: 35s, max-offline: 20%, wait-for: started }
+        - { image: fork, of: { role: verification }, from: 5s, window: 35s, max-offline: 20%, wait-for: started }
       mistakes: [ { act: restore-backup, of: { nodes: [execution-002] }, at: 100s, backup: 58s } ]
       operators: &operators { downtime: 5s }
     seeds: 1..3

@@ -173,6 +173,7 @@ scenarios:
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
+    processing: { load-state: 8s }   # the restored node must be back within the run
     epoch: *epoch
     protocol: &version-120
       staking-views: 900
@@ -188,11 +189,12 @@ scenarios:
           behaviours: &from-3 [ { name: metering, sensitivity: 1, protocol-version: 3 } ]
         - { name: cleanup, version: 0.43.0, protocol-versions: [3, 3], behaviours: *from-3 }
       strategy: { name: protocol-version }
+      # Waiting for each node to catch up would take the rollouts past the restore.
       rollouts:
-        - { image: cleanup, of: { role: consensus }, from: 110s, window: 30s, max-offline: 15% }
-        - { image: cleanup, of: { role: collection }, from: 110s, window: 30s, max-offline: 34% }
-        - { image: cleanup, of: { role: execution }, from: 110s, window: 30s, max-offline: 34% }
-        - { image: cleanup, of: { role: verification }, from: 110s, window: 30s, max-offline: 34% }
+        - { image: cleanup, of: { role: consensus }, from: 110s, window: 30s, max-offline: 15%, wait-for: started }
+        - { image: cleanup, of: { role: collection }, from: 110s, window: 30s, max-offline: 34%, wait-for: started }
+        - { image: cleanup, of: { role: execution }, from: 110s, window: 30s, max-offline: 34%, wait-for: started }
+        - { image: cleanup, of: { role: verification }, from: 110s, window: 30s, max-offline: 34%, wait-for: started }
       mistakes: [ { act: restore-backup, of: { nodes: [execution-003] }, at: 190s, backup: 60s } ]
       operators: *operators
     seeds: 1..3

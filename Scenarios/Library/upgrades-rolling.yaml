@@ -104,12 +104,13 @@ scenarios:
     upgrade:
       images: &compatible [ { name: old, version: 0.41.0 }, { name: patch, version: 0.41.1 } ]
       strategy: { name: rolling }
+      # Waiting for each node to catch up would take the rollouts past the end of the run.
       rollouts:
-        - { image: patch, of: { role: consensus }, from: 10s, window: 60s, max-offline: 10% }
-        - { image: patch, of: { role: collection }, from: 10s, window: 60s, max-offline: 10% }
-        - { image: patch, of: { role: execution }, from: 10s, window: 60s, max-offline: 20% }
-        - { image: patch, of: { role: verification }, from: 10s, window: 60s, max-offline: 20% }
-        - { image: patch, of: { role: access }, from: 10s, window: 60s, max-offline: 20% }
+        - { image: patch, of: { role: consensus }, from: 10s, window: 60s, max-offline: 10%, wait-for: started }
+        - { image: patch, of: { role: collection }, from: 10s, window: 60s, max-offline: 10%, wait-for: started }
+        - { image: patch, of: { role: execution }, from: 10s, window: 60s, max-offline: 20%, wait-for: started }
+        - { image: patch, of: { role: verification }, from: 10s, window: 60s, max-offline: 20%, wait-for: started }
+        - { image: patch, of: { role: access }, from: 10s, window: 60s, max-offline: 20%, wait-for: started }
       operators: { downtime: 5s }
     seeds: 1..3
     duration: { time: 120s }

@@ -18,7 +18,12 @@ scenarios:
           processing: { validate: 2x, execute-block: 600ms, verify-chunk: 1500ms }
           start-up: 3s
       rollouts: &rollouts
-        - { image: slower, from: 50s, window: 10s, max-offline: 50%, waves: [ { share: 25% }, { rest: true } ] }
+        - image: slower
+          from: 50s
+          window: 10s
+          max-offline: 50%
+          wait-for: started   # a node that cannot keep up never catches up, and would stop the rollout
+          waves: [ { share: 25% }, { rest: true } ]
       operators: &operators { downtime: 2s }
     seeds: 1..5
     duration: { time: 280s }

@@ -98,6 +98,7 @@ scenarios:
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
+    processing: { load-state: 8s }   # the restored node must be back within the run
     epoch: *epoch
     protocol: *protocol
     upgrade:

@@ -35,7 +35,7 @@ scenarios:
       rollouts: [ { image: new, of: { role: consensus }, from: 5s, window: 60s, max-offline: 15% } ]
       operators: &operators { downtime: 5s }
     seeds: 1..3
-    duration: { time: 200s }
+    duration: { time: 240s }
     sets: [ { name: base } ]
     expect:
       - { metric: upgrades-passed, min: 1, max: 1 }

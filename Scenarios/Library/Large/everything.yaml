@@ -60,6 +60,7 @@ scenarios:
           window: 5m
           waves: [ { canaries: 2, soak: 2m }, { share: 50%, soak: 2m }, { rest: true } ]
           gate: true
+          wait-for: started   # here and below: keeps the rollouts at their planned times in the short epochs
         - { image: third, of: { role: access }, from: 2700s, window: 10m, max-offline: 20%, wait-for: started }
     seeds: 1
     duration: { epochs: 3 }

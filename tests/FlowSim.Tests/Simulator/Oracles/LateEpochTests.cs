@@ -20,6 +20,8 @@ public sealed class LateEpochTests
                 question: q
                 profile: mainnet-2025
                 nodes: { consensus: 5, collection: 2, execution: 3, verification: 4, access: 2 }
+                pipeline: { workload: { rate: 0.5 }, switches: { ledger: service } }
+                processing: { load-state: 8s }
                 seeds: [1]
                 upgrade-study:
                   strategies: [protocol-version]

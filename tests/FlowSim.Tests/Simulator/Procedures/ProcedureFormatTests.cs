@@ -22,7 +22,8 @@ public sealed class ProcedureFormatTests
 
     [TestCase("strategies: rolling, rollout: { over: 2d }", "cannot replace waves that are compressed")]
     [TestCase("strategies: rolling, rollout: { over: 30m }, time-compression: 2", "waves that are compressed")]
-    [TestCase("strategies: hcu, rollout: { over: 2d }, time-compression: 2", "write 'real-time: around-height'")]
+    [TestCase("strategies: hcu, rollout: { over: 2d }, time-compression: 2, real-time: throughout",
+        "remove 'real-time' or 'time-compression'")]
     [TestCase("strategies: hcu, drain: { window: 1m }", "write 'drain: none'")]
     [TestCase("strategies: hcu, verifiers: like-execution", "write 'verifiers: by-operator'")]
     [TestCase("procedure-settings: { soak-blcks: 3 }", "no procedure has the setting 'soak-blcks'")]

@@ -110,6 +110,7 @@ public sealed class RuleRolloutTests
     public void A_copied_database_brings_its_finalized_blocks() => Assert.That(Simulate.Yaml(AllRoles + """
             sets: [ { name: base, rules: { leaders: reputation } } ]
             faults: [ { crash: { nodes: [execution-002] }, during: 10s..50s } ]
+            processing: { load-state: 8s }
             upgrade:
               images: [ { name: old, version: 0.41.0 } ]
               mistakes: [ { act: clone-database, of: { nodes: [execution-002] }, from: execution-001, at: 51s } ]

@@ -4,32 +4,31 @@ namespace FlowSim.Tests.Upgrades;
 /// </summary>
 public sealed class CatchUpTests
 {
-    private const string Limit = "max-offline: 34%", Waits = ", wait-for: caught-up";
+    private const string Limit = "max-offline: 34%", Waits = ", wait-for: caught-up", Hurries = ", wait-for: started";
     private const string Gate = "gate: true, waves: [ { canaries: 1 }, { canaries: 1 }, { rest: true } ]";
 
     [TestCase(Limit), TestCase(Gate), Long]
     public void Sealing_stalls_unless_the_rollout_waits_for_each_node(string keys)
     {
-        Assert.That(Runs(keys).Select(run => run["sealing-lost"]), Has.All.GreaterThan(60));
-        Measurement[] waiting = Runs(keys + Waits);
+        Assert.That(Runs(keys + Hurries).Select(run => run["sealing-lost"]), Has.All.GreaterThan(60));
+        Measurement[] waiting = Runs(keys);
         Assert.That(waiting.Select(run => run["sealing-lost"]), Has.All.Zero);
         Assert.That(waiting.Select(run => run.Starts.Count(start => start.Image is "new")), Has.All.EqualTo(3));
     }
 
     [TestCase(Limit), TestCase(Gate), Long]
     public void A_node_that_never_returns_holds_back_the_others(string keys) => Assert.That(
-        Runs(keys + Waits, "faults: [ { crash: { role: execution }, during: 90s.. } ]")
+        Runs(keys, "faults: [ { crash: { role: execution }, during: 90s.. } ]")
             .Select(run => run["skipped-operator-actions"]), Has.All.EqualTo(2));
 
-    [TestCase(Limit, "'max-offline' counts")]
-    [TestCase(Gate, "the health gate counts")]
-    [TestCase(Limit + Waits, null)]
-    [TestCase("max-offline: 100%", null)]
-    [TestCase("gate: true, waves: [ { canaries: 1, soak: 3m }, { rest: true } ]", null)]
-    public void The_plan_notes_where_loading_defeats_the_rollout(string keys, string? start) => Assert.That(
-        PlanNotes.Of(Plan.Of(ScenarioFile.Of("s.yaml", Text(keys))))
-            .SingleOrDefault(note => note.Contains("wait-for")),
-        start is null ? Is.Null : Does.StartWith(start));
+    [TestCase(Limit, true)]
+    [TestCase(Gate, true)]
+    [TestCase(Limit + Hurries, false)]
+    [TestCase(Gate + Hurries, false)]
+    [TestCase("window: 1m", false)]
+    public void A_limit_or_a_gate_waits_by_default(string keys, bool waits) => Assert.That(
+        Plan.Of(ScenarioFile.Of("s.yaml", Text(keys)))[0].Spec.Upgrade!.Rollouts.Single().WaitsForCatchUp,
+        Is.EqualTo(waits));
 
     [Test]
     public void Waiting_needs_a_limit_or_a_gate() => Assert.That(

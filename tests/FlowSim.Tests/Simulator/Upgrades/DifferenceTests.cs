@@ -141,8 +141,8 @@ public sealed class DifferenceTests
         measured.Divergence!.Cases.Where(one => one.Divergence is not null);
 
     private static string Of(string by, string difference, string nodes, int seconds = 30) => Text(
-        $"initial: [ {{ image: other, of: {{ {nodes} }} }} ], images: [ {{ name: right, version: 0.41.0 }}, "
-        + "{ name: other, version: 0.41.0, " + (by is "bug"
+        $"reference: specified, initial: [ {{ image: other, of: {{ {nodes} }} }} ], "
+        + "images: [ { name: right, version: 0.41.0 }, { name: other, version: 0.41.0, " + (by is "bug"
             ? "bugs: [ { name: x, chance: 1, from-height: 20, below-height: 21"
             : "behaviours: [ { name: x, sensitivity: 1") + $", difference: {difference} }} ] }} ]", seconds)
         .Replace("execution: 3", "execution: 4");

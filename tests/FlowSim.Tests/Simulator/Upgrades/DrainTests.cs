@@ -146,7 +146,8 @@ public sealed class DrainTests
         IReadOnlyList<PlannedRun> runs = Runs("strategies: [hcu, rolling], drain: {}, rollout: { over: 10h }");
         Assert.That(runs.Select(run => run.Spec.Upgrade!.Drain?.Window.TotalSeconds),
             Is.EqualTo((double?[])[60, null]));
-        Assert.That(runs[0].Scenario.Compression, Is.Null);
+        Assert.That(runs[0].Scenario.Compression?.Factor, Is.GreaterThan(1));
+        Assert.That(Runs("drain: {}, rollout: { over: 10h }, real-time: throughout")[0].Scenario.Compression, Is.Null);
         Assert.That(Warnings(Runs("strategies: rolling, drain: {}")), Has.One.Contains(".drain' has no effect"));
         Assert.That(Runs("drain: none").Select(run => run.Id), Is.EqualTo(Runs("").Select(run => run.Id)));
     }

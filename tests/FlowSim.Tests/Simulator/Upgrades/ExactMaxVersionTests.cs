@@ -133,6 +133,7 @@ public sealed class ExactMaxVersionTests
                 nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }
                 seeds: [{{seed}}]
                 duration: { time: 240s }
+                {{RunbookWorld.QuickLoad}}
                 pipeline: { clusters: 1, workload: { rate: 0.2 }, switches: { ledger: service } }
                 protocol:
                   staking-views: 500

@@ -158,7 +158,7 @@ public sealed class ImageCostTests
     {
         PlannedRun run = Planned(Text("images: [ { name: old, version: 0.41.0 }, { name: new, version: 0.42.0, "
             + "start-up: 5s } ], rollouts: [ { image: new, of: { role: execution }, from: 10s, window: 0s, "
-            + $"max-offline: 34% }} ], {Down}", 70,
+            + $"max-offline: 34%, wait-for: started }} ], {Down}", 70,
             "faults: [ { crash: { nodes: [execution-001] }, during: 50s..52s } ]"));
         List<TraceEvent> trace = Run(run).Trace;
         Assert.That(Times<Notice.Stopped>(trace), Is.EqualTo([10, 17, 24, 50]));

@@ -14,7 +14,7 @@ public sealed class LostNodeTests
 
     [TestCase("60s", "max-offline: 15%, ")]
     [TestCase("60s", "")]
-    [TestCase("0s", "", Description = "the review is in the instant of the start")]
+    [TestCase("0s", "wait-for: started, ", Description = "the review is in the instant of the start")]
     public void A_canary_that_cannot_start_closes_the_gate(string soak, string limit)
     {
         OperatorWorld run = Run(Downgrade, $"of: {{ role: consensus }}, {limit}gate: true, "
@@ -42,7 +42,8 @@ public sealed class LostNodeTests
     public void A_canary_that_starts_in_the_instant_of_the_review_passes(string migration)
     {
         OperatorWorld run = Run(Upgrade.Replace("0.41.1", "0.41.1, schema: 1"),
-            "gate: true, max-offline: 50%, of: { role: access }, waves: [ { canaries: 1 }, { rest: true } ]",
+            "gate: true, max-offline: 50%, wait-for: started, of: { role: access }, "
+                + "waves: [ { canaries: 1 }, { rest: true } ]",
             operators: migration);
         Assert.That(run.All<Notice.WaveReviewed>().Select(review => review.GoesOn), Is.EqualTo(new[] { true, true }));
     }
@@ -71,7 +72,8 @@ public sealed class LostNodeTests
     [Test]
     public void The_rollout_resumes_when_a_late_node_is_back_and_its_soak_begins_after_the_last()
     {
-        const string Rollout = "of: { role: access }, max-offline: 50%, waves: [ { rest: true, soak: 5s } ]";
+        const string Rollout =
+            "of: { role: access }, max-offline: 50%, wait-for: started, waves: [ { rest: true, soak: 5s } ]";
         OperatorWorld planned = Run(Upgrade, Rollout);
         string first = planned.Spec.Nodes[planned.Trace.First(e => e.Notice is Notice.Installed).Node.Index].Name;
         OperatorWorld late =

@@ -117,7 +117,7 @@ public sealed class MaxVersionTests
     {
         string Study(string more, string seeds) => SomeStudy.Text("strategies: [hcu], change: { chunks-affected: 100% "
             + $"}}, joiners: {{ share: 40% }}, rollout: {{ {study}{more}", seeds,
-            Sizes.Of(SomeStudy.LightLoad, full: ""),
+            Sizes.Of(SomeStudy.LightLoad, full: ""), RunbookWorld.QuickLoad,
             "nodes: { consensus: 5, collection: 2, execution: 5, verification: 5, access: 2 }");
         Assert.That(UpgradeTexts.Simulated(Study("", "seeds: [1]")).Runs[0].Divergence!.Cases,
             Has.Some.Matches<DivergenceCase>(one => one is { Role: Role.Execution, Divergence: not null }));

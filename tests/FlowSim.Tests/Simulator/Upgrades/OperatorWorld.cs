@@ -37,9 +37,12 @@ internal sealed class OperatorWorld
             {{more}}
             seeds: [1]
             duration: { time: {{seconds}}s }
-            {{(upgrade.Contains("roll-back") ? RunbookWorld.QuickLoad : "")}}
+            {{(LoadsState(upgrade) ? RunbookWorld.QuickLoad : "")}}
             sets: [ { name: base } ]
         """);
+
+    private static bool LoadsState(string upgrade) =>
+        upgrade.Contains("roll-back") || upgrade.Contains("restore") || upgrade.Contains("clone-database");
 
     public RunSpec Spec { get; }
 

@@ -8,7 +8,7 @@ internal sealed class RunbookWorld : IProbe
     /// <summary>Operators who are quick, so that runs are short.</summary>
     public const string Quick = "recovery: { for: 1m, diagnosis: 90s, fix-after: 3m, spork-after: 1m }";
 
-    /// <summary>A rollback that takes no longer than a restart, for the same reason.</summary>
+    /// <summary>A rollback or restore that takes no longer than a restart, for the same reason.</summary>
     public const string QuickLoad = "processing: { load-state: 8s }";
 
     public const string Nodes = "nodes: { consensus: 4, collection: 1, execution: 5, verification: 4, access: 1 }";

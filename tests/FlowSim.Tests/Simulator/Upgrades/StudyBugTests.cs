@@ -226,12 +226,15 @@ public sealed class StudyBugTests
         Assert.That(Seconds(1_100) - Seconds(100), Is.EqualTo(800));
     }
 
-    [TestCase("1m", true)]
-    [TestCase("20m", false)]
-    public void A_soak_that_ends_while_the_canary_loads_its_state_is_noted(string soak, bool isNoted) => Assert.That(
-        Runs(Study("chunks-affected: 1%", "[1]", $"rollout: {{ over: 1m, canary: {{ soak: {soak} }} }}", "rolling")
-            + "    sets: [ { name: slow, processing: { reach-ledger: 10m, load-state: 10m } } ]\n")[0].Scenario.Notes
-            .Any(note => note.Contains("has executed nothing")), Is.EqualTo(isNoted));
+    [Test]
+    public void A_canarys_soak_begins_once_it_has_loaded_its_state_and_caught_up()
+    {
+        RunSpec spec = Runs(Study("chunks-affected: 1%", "[1]", "rollout: { over: 1m, canary: { soak: 1m } }",
+            "rolling") + "    sets: [ { name: slow, processing: { reach-ledger: 10m, load-state: 10m } } ]\n")[0].Spec;
+        Assert.That(spec.Upgrade!.Rollouts
+            .Where(rollout => rollout.Nodes.Members.ToArray().Any(node => spec.Nodes[node].Role == Role.Execution))
+            .Select(rollout => rollout.WaitsForCatchUp), Is.Not.Empty.And.All.True);
+    }
 
     [Test]
     public void Defaults_that_are_written_out_keep_the_run_id() => Assert.That(

@@ -34,7 +34,7 @@ public sealed class TimestampForkTests
     {
         PlannedRun run = Planned(Text(
             $"{Everybody}, mistakes: [ {{ act: restore-backup, of: {{ nodes: [execution-002] }}, at: 50s, "
-                + "backup: 22s } ]", 80,
+                + "backup: 22s } ]", 80, RunbookWorld.QuickLoad,
             "faults: [ { crash: { nodes: [execution-001] }, during: 20s..35s }, "
                 + "{ clock-skew: 20s, of: { nodes: [execution-003, verification-001] }, during: 0s.. } ]"));
         (Measurement measured, List<TraceEvent> trace) = Run(run);

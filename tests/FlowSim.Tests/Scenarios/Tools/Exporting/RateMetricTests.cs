@@ -14,6 +14,8 @@ public sealed class RateMetricTests
             question: How does the rate per rejoin depend on backup age?
             profile: mainnet-2026
             nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }
+            pipeline: { workload: { rate: 0.5 }, switches: { ledger: service } }
+            processing: { load-state: 8s }
             seeds: 1..3
             upgrade-study:
               strategies: [hcu, rolling]

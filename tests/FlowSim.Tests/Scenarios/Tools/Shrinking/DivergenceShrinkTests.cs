@@ -52,6 +52,7 @@ public sealed class DivergenceShrinkTests
                 profile: mainnet-2025
                 nodes: { consensus: 4, collection: 3, execution: 3, verification: 3, access: 1 }
                 pipeline: { switches: { ledger: service } }
+                processing: { load-state: 8s }
                 protocol:
                   governance:
                     - { at: 0s, freeze-period: 0 }

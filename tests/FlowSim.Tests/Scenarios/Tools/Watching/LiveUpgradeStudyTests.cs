@@ -102,6 +102,7 @@ public sealed class LiveUpgradeStudyTests
             question: How often do nodes diverge?
             profile: mainnet-2026
             nodes: { consensus: 4, collection: 1, execution: 5, verification: 3, access: 1 }
+            processing: { load-state: 8s }
             seeds: [1]
             upgrade-study:
               strategies: [{{strategies}}]
