@@ -32,7 +32,7 @@ internal static partial class Applies
     public static RunCondition WithCompressedRestarts => InStudy(
         "time may be compressed, and operators restart verification nodes under hcu",
         "no restart of verification nodes around the height could be compressed",
-        "use it with hcu and a rollout of hours",
+        "use it with hcu and 'verifiers: by-operator'",
         (study, use) => study.SwapsVerifiers
             && (use.Run.Scenario.Compression is not null || !study.IsRealAroundHeight));
 

@@ -27,7 +27,8 @@ internal static class StudyRolloutFormat
         "epoch-switchover: an epoch ends halfway through the rollout.", "none");
 
     private static readonly Field<long> MaxOffline = new("max-offline", Applies.WithWaves, ShareFormat.Share,
-        "Share of a role's weight that the rollout takes offline at a time; at least one node.", "25%");
+        "Share of a role's weight that the rollout takes offline at a time; at least one node. Writing it also changes "
+            + "the default of 'wait-for'.", "25%");
 
     private static readonly Field<long> Never = new("never", Applies.WithWaves, ShareFormat.Share,
         "Probability that a node misses its wave and still runs the old image at activation. Under rolling, 100% "

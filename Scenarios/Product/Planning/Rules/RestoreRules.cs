@@ -11,7 +11,7 @@ internal static class RestoreRules
 {
     private const ulong Median = 1UL << 63;
 
-    /// <summary>The expected number of such stalls per run from which random restores are reported.</summary>
+    /// <summary>The share of runs with such a stall from which random restores are reported.</summary>
     private const double Noticeable = 0.05;
 
     private const string ShorterLoad = "write a shorter 'load-state' under 'processing'";
@@ -53,26 +53,47 @@ internal static class RestoreRules
         }
     }
 
-    /// <remarks>Each node is away for a share of the time, independently. A stall begins when a restore meets a network
-    /// that has no node to spare.</remarks>
     private static string? OfRandom(PlannedRun run, int needed)
     {
         if (run.Spec.Upgrade?.Operators.Restores is not { } restores) return null;
         int[] executors = MemberRules.MembersAt(run, Role.Execution, run.End);
         int restored = executors.Count(restores.Nodes.Contains), spare = executors.Length - needed;
-        if (spare < 0 || restored <= spare) return null;
+        if (spare < 0 || restored <= spare || restores.During.From >= run.End) return null;
 
         // A loading that is no longer than a restart adds no stall worth telling.
         if (RealLoad(run) <= Downtime(run.Spec)) return null;
-        double away = (RealLoad(run) + Downtime(run.Spec)).TotalSeconds / (restores.Compression ?? 1);
-        double share = away / (away + restores.MeanBetween.TotalSeconds);
-        double period = (SimTime.Min(run.End, restores.During.Until) - restores.During.From).TotalSeconds;
-        double stalls = Binomial.PMF(share, restored, spare) * (restored - spare)
-            * period / restores.MeanBetween.TotalSeconds;
-        if (stalls < Noticeable) return null;
-        return Invariant($"about {stalls:0.##} times per run, restores leave fewer than the {needed} execution nodes ")
-            + $"that a seal needs, as each loads its state for about {LoadText(run)}; restore less often, add "
-            + $"execution nodes, or {ShorterLoad}";
+        SimDuration away = run.Spec.LongestLoad(Median, StateReload.NewDisk) + Downtime(run.Spec);
+        SimDuration period = SimTime.Min(run.End, restores.During.Until) - restores.During.From;
+        double between = restores.MeanBetween.TotalSeconds;
+        double share = ChanceOfStall(restored, spare, away.TotalSeconds / between, period.TotalSeconds / between);
+        if (share < Noticeable) return null;
+        string runs = share >= 0.95 ? "nearly every run" : Invariant($"about {100 * share:0}% of runs");
+        return Invariant($"in {runs}, restores leave fewer than the {needed} execution nodes that a seal needs: ")
+            + $"sealing stalls while they load their state, which takes about {LoadText(run)}; restore less often, "
+            + $"add execution nodes, or {ShorterLoad}";
+    }
+
+    /// <summary>The chance that more than the spare nodes are away at some time in a period.</summary>
+    /// <remarks>The first stall begins when a restore meets a network that has no node to spare. All nodes work when
+    /// the period begins, so the rate of that grows until the first restored nodes are back.</remarks>
+    /// <param name="nodes">The nodes that are restored, each independently.</param>
+    /// <param name="spare">How many of them may be away at once.</param>
+    /// <param name="away">How long a restore keeps a node away, in mean times between its restores.</param>
+    /// <param name="period">The period's length, in the same unit.</param>
+    private static double ChanceOfStall(int nodes, int spare, double away, double period)
+    {
+        const int Steps = 20;
+        double growth = Math.Min(away, period);
+        double stalls = (growth * Enumerable.Range(0, Steps).Average(step => RateAt(growth * (step + 0.5) / Steps)))
+            + ((period - growth) * RateAt(away));
+        return 1 - Math.Exp(-stalls);
+
+        double RateAt(double time)
+        {
+            double share = 1 - Math.Exp(-time), isLive = Binomial.CDF(share, nodes, spare);
+            // Where nearly all nodes are always away, both chances round to zero.
+            return (nodes - spare) * (isLive > 0 ? Binomial.PMF(share, nodes, spare) / isLive : 1);
+        }
     }
 
     private static SimDuration Downtime(RunSpec spec) =>
