@@ -173,7 +173,7 @@ scenarios:
         - { at: 2s, version-boundary: { height: 11, version: 0.42.0 } }
         - { at: 3s, delete-boundary: 11 }
         - { at: 4s, extension-views: 30 }
-        - { at: 5s, protocol-version: { version: 3, view: 11 } }
+        - { at: 5s, protocol-version: { version: 3, view: 11 }, after-rollouts: false }
         - { at: 6s, eject: { nodes: [verification-004] } }
         - { at: 7s, recover: { counter-ahead: 1, first-view-ahead: 1 } }
         - { at: 8s, recover: { views: 100, staking-views: 10, target-duration: 80s, keeps-schedule: true } }

@@ -68,7 +68,7 @@ public sealed class DecidingKeysTests
                 // They need a program that registers a procedure; ProcedureFormatTests tries them.
                 if (key.Split('/').Any(part => part is "procedure" or "procedure-settings")) continue;
                 // It needs several clusters, which the worlds lack; ClusterSelectorTests tries it.
-                if (key.EndsWith("/cluster", StringComparison.Ordinal)) continue;
+                if (key.Split('/')[^1] is "cluster") continue;
                 // No world's study has a spork; SporkStudyTests tries it.
                 if (key is "scenarios[]/upgrade-study/spork-preparation") continue;
                 // It matters only where a set writes a condition's key; OverrideTests tries that.

@@ -18,16 +18,14 @@ public sealed class MisreadInputTests
     public void Advice_gives_what_was_meant(string key, string advice) => Assert.That(
         () => SomeStudy.Runs($"{Hcu}, {key}"), Throws.TypeOf<ScenarioException>().With.Message.Contain(advice));
 
-    [TestCase("after", "before")]
-    [TestCase("before", "after")]
-    public void A_period_with_one_end_names_the_other_and_its_set(string written, string omitted)
+    [TestCase("after: 10s", "before: 0s, after: 10s", "within 10 s after the height")]
+    [TestCase("before: 10s", "before: 10s, after: 20s", "from 10 s before the height to 20 s after it")]
+    public void A_period_with_one_end_begins_at_the_height_or_ends_with_the_swap_delay(
+        string written, string meant, string premise)
     {
-        string sets = $"sets: [ {{ name: one-sided, upgrade-study: {{ verifier-restarts: {{ {written}: 10s }} }} }}, "
-            + "{ name: as-meant, upgrade-study: { verifier-restarts: { before: 0s, after: 10s } } } ]";
-        Assert.That(PlanNotes.Of(SomeStudy.Runs(Hcu, sets)),
-            Has.One.Contain($"up to 5m {omitted} the height").And.Contain("one-sided: "));
-        Assert.That(PlanNotes.Of(SomeStudy.Runs($"{Hcu}, verifier-restarts: {{ before: 0s, after: 0s }}", sets)),
-            Has.None.Contain("has no '"), "the set inherits the other end");
+        static PlannedRun With(string ends) => SomeStudy.Runs($"{Hcu}, verifier-restarts: {{ {ends} }}")[0];
+        Assert.That(With(written).Id, Is.EqualTo(With(meant).Id));
+        Assert.That(With(written).Scenario.StudyAssumptions, Has.One.Contain(premise));
     }
 
     [TestCase("sweep: { hotstuff-min-timeout: [1s, 1.5s 2s, 3s] }", "'1.5s 2s' is read as one value, 3.5s;")]

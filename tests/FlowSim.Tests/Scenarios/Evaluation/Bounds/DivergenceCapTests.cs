@@ -10,8 +10,8 @@ public sealed class DivergenceCapTests
     private static readonly string[] Study =
     [
         "nodes: { consensus: 4, collection: 1, execution: 4, verification: 4, access: 1 }",
-        "upgrade-study: { strategies: [hcu], change: { chunks-affected: 0.3% }, "
-        + "restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 } } }",
+        "upgrade-study: { strategies: [hcu], change: { chunks-affected: 0.3% }, verifiers: like-execution, "
+        + "restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 }, returns-with: new-image } }",
     ];
 
     private static readonly string[] Night = ["--new-seeds", "2", "--night", "2027-01-02"];

@@ -72,6 +72,8 @@ internal static class ConditionCases
         $"processing: {{ <execute-transaction: 1s> }}; pipeline: {{ workload: {{ rate: (0|2) }} }}; {Pipeline}",
         $"processing: {{ <reach-ledger: 3m> }}; (|{Crash}); {Pipeline}",
         $"processing: {{ <load-state: 2s> }}; {Switches("ledger: (service|in-process)")}; {Crash}",
+        $"processing: {{ <load-state: 2s> }}; {Switches("ledger: service")}; "
+            + "faults: [ { crash: { nodes: [execution-002] }, during: 5s..8s(|, loses: everything) } ]",
         $"processing: {{ <reach-ledger: 3m> }}; {Switches("ledger: (in-process|service)")}; {Crash}",
         Workload("rate: (0|2), <scripts: 0.5>"),
         Workload("rate: 2, scripts: (1|0), <size: 1MB>"),
@@ -91,6 +93,8 @@ internal static class ConditionCases
             + $"pipeline: {{ workload: {{ rate: 0 }}, switches: {{ <stop-control-enabled: true> }} }}; {Long}",
 
         $"upgrade: {{ {Images}}} ], (|{Hcu}, )operators: {{ <swap-delay: 3s> }} }}; (|{Boundary}); {Long}",
+        $"upgrade: {{ {Images}}} ], operators: {{ downtime: 2s, <swap-delay: 3s> }}, rollouts: [ {{ image: new, "
+            + $"from: 3s, window: 5s, of: {{ role: access }}, add-swap-delay: (false|true) }} ] }}; {Pipeline}",
         Restarted("downtime"),
         Restarted("execution-downtime"),
         $"upgrade: {{ {Images}behaviours: [ {{ name: b, sensitivity: 1 }} ] }} ], strategy: {{ name: hcu, verifiers: "
@@ -116,18 +120,18 @@ internal static class ConditionCases
             + "<procedure-settings: { (window: 5s|soak-blocks: 3) }> }",
 
         $"{HcuOrNot}<max-version: true> }}",
-        $"{Study}strategies: (hcu|spork), {Short}, <spork-preparation: 10s> }}",
+        $"{Study}strategies: (hcu|spork), rollout: {{ over: 20s }}, <spork-preparation: 10s> }}",
         $"{Study}strategies: (hcu|protocol-version), {Short}, <old-image-stops: one-block-later>, "
             + "change: { chunks-affected: 100% }, outdated: { execution: 1 } }",
         $"{HcuOrNot}change: {{ <release: patch> }} }}",
         $"{OnlyHcu}verifiers: (like-execution|by-operator), <verifier-restarts: {{ before: 0s, after: 5s }}> }}",
-        $"{Light}; upgrade-study: {{ strategies: hcu, verifiers: by-operator, operators: {{ swap-delay: 40s }}, "
-            + "verifier-restarts: { before: 0s, after: 5s }, rollout: { roles: execution-and-verification, "
-            + "over: (20s|20m) }, time-compression: (1|4), <real-time: around-height> }",
+        $"{Light}; upgrade-study: {{ strategies: hcu, verifiers: (like-execution|by-operator), "
+            + "operators: { swap-delay: 40s }, rollout: { roles: execution-and-verification, over: 20m }, "
+            + "time-compression: 4, <real-time: throughout> }",
         $"{OnlyHcu}early: {{ (|execution: 1, )<before: 10s> }} }}",
         $"{OnlyHcu}drain: {{ window: 5s, absent-verifiers: (0|1), <absent-for: 20s> }} }}",
         $"{OnlyHcu}change: {{ chunks-affected: 100% }}, restarts: {{ every: upgrade, for: 20s, "
-            + "of: { role: (consensus|execution), count: 1 }, <returns-with: image-on-disk> } }",
+            + "of: { role: (consensus|execution), count: 1 }, <returns-with: new-image> } }",
         $"{Rolling}rollout: {{ waves: 1, over: 20s, roles: [(consensus|execution)] }}, "
             + "change: { <chunks-affected: 100%> } }",
         $"{Rolling}{Short}, change: {{ chunks-affected: (0%|100%), <difference: events> }} }}",

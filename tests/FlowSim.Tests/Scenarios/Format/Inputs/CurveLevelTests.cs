@@ -10,7 +10,7 @@ public sealed class CurveLevelTests
     private const string Sets = "sets: [{ name: a }, { name: b, target-view-time: 900ms }]";
 
     private const string Study = AllRoles + ", upgrade-study: { strategies: [protocol-version, hcu, rolling], "
-        + "change: { chunks-affected: 50% }, rollout: { over: 1m } }";
+        + "change: { chunks-affected: 50% }, rollout: { over: 1m }, drain: { window: 10s } }";
 
     [Test]
     public void A_schedule_that_is_not_judged_is_no_pass_and_the_advice_judges_it()

@@ -202,8 +202,9 @@ public sealed class EveryInputTests
 
         Assert.That(best, Is.Not.Null, $"no sample fits {path}");
         if (best is not var (value, expected)) return;
-        // A script's keys and a group need others, and only the nodes of a list have operators.
-        if (!mayBeInvalid && !input.IsScripted && path.Split('.')[^1] is not ("operator" or "group"))
+        // A script's keys and a group need others. Only the nodes of a list have operators, and only collection nodes
+        // have a cluster.
+        if (!mayBeInvalid && !input.IsScripted && path.Split('.')[^1] is not ("operator" or "group" or "cluster"))
             Assert.That(expected, Does.Not.StartWith("!"), path);
         string name = input.Names.Concat(input.Endings).Where(one => InputList.Called(one) == input)
             .MinBy(one => one.Length)!;

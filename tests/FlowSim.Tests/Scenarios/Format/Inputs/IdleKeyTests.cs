@@ -60,7 +60,7 @@ public sealed class IdleKeyTests
     [TestCase($"{Nodes}; upgrade-study: {{ strategies: rolling, rollout: {{ roles: [access] }}, "
         + "change: { chunks-affected: 100% } }", "upgrade-study.change.chunks-affected")]
     [TestCase($"{Nodes}; upgrade-study: {{ strategies: hcu, restarts: {{ every: upgrade, for: 20s, "
-        + "of: { nodes: [consensus-002] }, returns-with: image-on-disk } }", "upgrade-study.restarts.returns-with")]
+        + "of: { nodes: [consensus-002] }, returns-with: new-image } }", "upgrade-study.restarts.returns-with")]
     [TestCase(Guide, "")]
     [TestCase($"{Nodes}; upgrade-study: {{ strategies: rolling, operators: {{ swap-delay: 5m }} }}", "")]
     public void A_key_is_judged_over_the_whole_scenario(string keys, string paths) =>

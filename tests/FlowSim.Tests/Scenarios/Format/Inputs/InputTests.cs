@@ -9,8 +9,9 @@ public sealed class InputTests
     [Long]
     public void A_declared_default_is_what_a_study_does_without_the_key()
     {
+        // Without 'wait-for', any written 'max-offline' also makes the waves wait for nodes to catch up.
         const string Study = "upgrade-study: { strategies: [hcu], restarts: {}, restores: {}, joiners: {}, "
-            + "verifiers: by-operator, early: { execution: 1 }, recovery: runbook }";
+            + "rollout: { wait-for: started }, early: { execution: 1 }, recovery: runbook }";
         string[] usual = Ids(Study);
         foreach (InputPath input in InputList.All.Where(one => one is { IsOfStudy: true, Refusal: null }
             && !one.Path.Contains(".rules.") && one.Field.Default is not null))

@@ -73,16 +73,6 @@ public sealed class BehaviourNoteTests
                 + $"sensitivity: 1, protocol-version: 3 }}, {Legacy} ]", old: First));
     }
 
-    [Test]
-    public void Rolling_has_no_specified_height()
-    {
-        string text = Plan("", "rolling", Metering);
-        Assert.That(NotesOn(text), Has.Exactly(1).Items.And.All.Contain("'specified: [ { image: new, from-height: 38"));
-        Assert.That(NotesOn(Plan("", "rolling", Metering,
-            $"{Everybody}, specified: [ {{ image: new, from-height: 38 }} ]")),
-            Is.Empty);
-    }
-
     [TestCase(Protocol, "protocol-version", "protocol-versions: [0, 4], ",
         "protocol-version: 4", "protocol-version: 3")]
     [TestCase(Boundary, "beacon-flag", "", "from-version: 0.42.1", "from-version: 0.42.0")]
@@ -97,6 +87,7 @@ public sealed class BehaviourNoteTests
     [TestCase(Boundary, "hcu", Metering,
         "rollouts: [ { image: new, of: { role: verification }, from: 75s, window: 10s } ]")]
     [TestCase(Boundary, "hcu", Metering, "rollouts: [ { image: new, from: 30s, restart: false } ]")]
+    [TestCase("", "rolling", Metering, Everybody)]
     [TestCase("", "rolling", "behaviours: [ { name: metering, sensitivity: 0 } ]", Everybody)]
     [TestCase("", "rolling", "bugs: [ { name: slip, chance: 0.1 } ]", Everybody)]
     [TestCase("", "rolling", Metering, "rollouts: [ { image: new, of: { role: consensus }, from: 30s } ]")]
@@ -105,7 +96,7 @@ public sealed class BehaviourNoteTests
         Assert.That(NotesOn(Plan(governance, strategy, image, rest)), Is.Empty);
 
     [Test]
-    public void A_grid_that_shares_one_image_and_rollout_gets_a_note_for_each_strategy()
+    public void A_grid_that_shares_one_image_and_rollout_gets_a_note_for_each_coordinated_strategy()
     {
         string text = Text("", $"images: [ {Old}, {{ name: new, version: 0.42.0, {Metering} }} ], {Everybody}") + $$"""
 
@@ -117,7 +108,7 @@ public sealed class BehaviourNoteTests
                     - { name: rolling }
             """;
         string[] notes = NotesOn(text);
-        Assert.That(notes.Select(note => note.Split('+')[0]), Is.EqualTo(new[] { "hcu", "version", "rolling" }));
+        Assert.That(notes.Select(note => note.Split('+')[0]), Is.EqualTo(new[] { "hcu", "version" }));
         Assert.That(notes[1], Does.EndWith("in the behaviour, and 'protocol-versions: [0, 3]' in the image"));
     }
 }

@@ -121,8 +121,8 @@ public sealed class PlanRuleTests
         ["MemberRules.Ejections"] = (Spork("20s", "{ at: 9s, eject: { role: access } }, { at: 9s, eject: { role: "
             + "consensus } }"), "the ejection at 9s leaves"),
         ["OperatorRules.LateReturn"] = (AtHeight("downtime: 10s", "downtime: 9s"), "to load its state"),
-        ["WaitRules.Loading"] = (World($"upgrade: {{ {Images}, rollouts: [ {{ image: new, from: 9s, max-offline: 34% "
-            + "} ] }"), "write 'wait-for: caught-up'"),
+        ["RestoreRules.TooFewExecutors"] = (Fault("crash: { role: execution, count: 3 }, loses: everything", "9s..20s"),
+            "only 1 of 4 execution nodes work"),
         ["WaitRules.Compressed"] = (
             Studies.SomeStudy.Text("recovery: runbook, rollout: { over: 1d, late: { by: 1d } }"),
             "a recovery runs in real time, but time compression shortens the late operators' delay"),

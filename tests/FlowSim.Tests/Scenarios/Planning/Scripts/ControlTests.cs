@@ -1,9 +1,8 @@
-using System.Text.RegularExpressions;
 using static FlowSim.Tests.Scenarios.Inputs.SomeInputs;
 
 namespace FlowSim.Tests.Scenarios.Scripts;
 
-/// <summary>A study's control that does not upgrade, and the advice on its verifiers.</summary>
+/// <summary>A study's control that does not upgrade, and the drain that protects its verifiers.</summary>
 public sealed class ControlTests
 {
     private const string Sets = "sets: [{ name: control, never: 100% }, { name: upgraded }]";
@@ -35,15 +34,11 @@ public sealed class ControlTests
 
     [TestCase(""), Long]
     [TestCase(", rollout: { over: 2h }")]
-    public void The_advice_on_stopping_verifiers_leads_to_no_divergence(string more)
+    public void With_a_drain_no_node_diverges(string more)
     {
-        string advice = Study("").Findings.Single(one => one.Code is "verifiers-stop").Message;
-        ScenarioResult advised =
-            Study(string.Concat(Regex.Matches(advice, " '([^']+)'").Select(match => $", {match.Groups[1]}")));
-        Assert.That(advised.Findings.Select(one => one.Code), Has.None.AnyOf("verifiers-stop", "halt"));
-        Assert.That(advised.Divergence!.Arms[0].Cases.Where(one => one.DivergedInWindow), Is.Empty);
-
-        ScenarioResult Study(string keys) =>
-            Simulate.Yaml(Text(AllRoles, $"upgrade-study: {{ strategies: [hcu]{more}{keys} }}")).Scenarios[0];
+        ScenarioResult result = Simulate.Yaml(Text(AllRoles, "upgrade-study: { strategies: [hcu], "
+            + $"change: {{ chunks-affected: 100% }}, drain: {{ window: 1m }}{more} }}")).Scenarios[0];
+        Assert.That(result.Findings.Select(one => one.Code), Has.None.EqualTo("halt"));
+        Assert.That(result.Divergence!.Arms[0].Cases.Where(one => one.DivergedInWindow), Is.Empty);
     }
 }

@@ -61,7 +61,7 @@ public sealed class ScheduleLengthTests
     [Test]
     public void The_stored_runs_of_0_10_0_keep_theirs() => Assert.That(
         StoredReading.Of("182990", () => Planned(Script(Timeout, InTurn), Healthy).Id),
-        Is.EqualTo(Planned(Script(Timeout, InTurn)).Id));
+        Is.EqualTo(StoredReading.Of("182990", () => Planned(Script(Timeout, InTurn)).Id)));
 
     private static string Script(string parameters, string rollout) =>
         "upgrade: { images: [ { name: old, version: 0.42.0 }, { name: new, version: 0.42.0"

@@ -44,11 +44,12 @@ public sealed class DecidingInputTests
         Assert.That(EstimateClaims.Deciding(StudyEstimates.Of(scenario).Ranked()[0])?.Text, Does.Match(sentence));
     }
 
-    [TestCase("10h", 1), TestCase("11h", 0)]
-    public void Backups_that_are_older_than_the_window_follows_get_no_estimate(string age, int estimates) =>
+    [TestCase("10h", "1", 1), TestCase("11h", "1", 0), TestCase("11h", "auto", 1)]
+    public void Backups_that_are_older_than_the_window_follows_get_no_estimate(
+        string age, string factor, int estimates) =>
         Assert.That(StudyEstimates.Of(ScenarioFile.Of("s.yaml", SomeStudy.Text(
-            $"strategies: hcu, rollout: {{ waves: 1, over: 1h }}, restores: {{ every: 30d, backup-age: {age} }}",
-            Seven)).Scenarios[0]).All, Has.Count.EqualTo(estimates));
+            $"strategies: hcu, rollout: {{ waves: 1, over: 1h }}, restores: {{ every: 30d, backup-age: {age} }}, "
+            + $"time-compression: {factor}", Seven)).Scenarios[0]).All, Has.Count.EqualTo(estimates));
 
     [TestCase("0.1%", "1 of 7 execution nodes joins in every run: a simulated share of 14.3%, not the written 0.1%.")]
     [TestCase("25%", "2 of 7 execution nodes join in every run: a simulated share of 28.6%, not the written 25%.")]

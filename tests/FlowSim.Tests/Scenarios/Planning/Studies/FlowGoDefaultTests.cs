@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using FlowSim.Tests.Tidy;
 
 namespace FlowSim.Tests.Scenarios.Studies;
@@ -27,6 +28,14 @@ public sealed class FlowGoDefaultTests
         bool hasPipeline =
             Repository.Text($"Scenarios/Profiles/{profile}.yaml").Contains("\npipeline:");
         string[] keys = hasPipeline ? [] : [Tiny, Short, Held];
+        if (profile is "jolteon-aws")
+        {
+            // Its leaders take turns, which no network with epochs does.
+            Assert.That(() => Plan(profile, "strategies: hcu", keys),
+                Throws.TypeOf<ScenarioException>().With.Message.Contain("remove 'leaders'"));
+            return;
+        }
+
         PlannedRun study = Plan(profile, "strategies: hcu, restarts: {}, joiners: {}", keys)[0];
 
         string listed =
@@ -75,6 +84,12 @@ public sealed class FlowGoDefaultTests
         Assert.That(seconds.Average() / 200, Is.EqualTo(0.25).Within(0.015));
         Assert.That(seconds.Max(), Is.InRange(150, 200));
     }
+
+    [Test]
+    public void Only_a_window_can_be_longer_by_the_swap_delay() => Assert.That(
+        () => Runs("mainnet-2026", Tiny, Script("rollouts: [ { image: new, from: 9s, add-swap-delay: true, "
+            + "habits: { prompt: 60%, normal: 10%, laggard: 30% } } ]")),
+        Throws.TypeOf<ScenarioException>().With.Message.Contain("lengthens a 'window'"));
 
     [Test]
     public void Verifiers_that_stop_are_not_in_flow_go() => Assert.That(
@@ -139,6 +154,29 @@ public sealed class FlowGoDefaultTests
     public void The_plan_reports_random_restores_that_leave_too_few_nodes(string every, bool isReported) => Assert.That(
         PlanNotes.Of([Hcu($"restores: {{ every: {every} }}")]).Any(note => note.Contains("restores leave fewer")),
         Is.EqualTo(isReported));
+
+    /// <summary>The note's share against the restores that 1,000 seeds draw, with a standard error of up to 1.6%.
+    /// </summary>
+    [TestCase("every: 10m")]
+    [TestCase("every: 1h")]
+    [TestCase("every: 3h, backup-age: 1h")]
+    public void The_reported_share_of_runs_is_that_of_the_drawn_restores(string restores)
+    {
+        PlannedRun run = Hcu($"time-compression: 1, restores: {{ {restores} }}");
+        EventScreen screen = EventScreen.OfRestores(run.Spec, Role.Execution, new Window(SimTime.Zero, run.End))!;
+        string note = PlanNotes.Of([run]).Single(one => one.Contains("restores leave fewer"));
+        Assert.That(int.Parse(Regex.Match(note, @"about (\d+)% of runs").Groups[1].Value, CultureInfo.InvariantCulture),
+            Is.EqualTo(Enumerable.Range(1, 1_000).Count(Stalls) / 10.0).Within(5));
+
+        // A seal needs two of the three nodes, and each is away for its downtime and its loading.
+        bool Stalls(int seed)
+        {
+            List<DueEvent> due = [];
+            screen.AddDue((ulong)seed, due);
+            return due.Exists(first => due.Exists(second =>
+                second.Node != first.Node && second.At >= first.At && (second.At - first.At).TotalSeconds < 610));
+        }
+    }
 
     [Test]
     public void A_run_outlasts_the_loading_of_its_last_restore()

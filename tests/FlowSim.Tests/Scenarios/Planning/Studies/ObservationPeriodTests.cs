@@ -14,7 +14,8 @@ public sealed class ObservationPeriodTests
     [TestCase("1d", ", across: epoch-switchover", "joiners: {}", 12)]
     [TestCase("1d", "", "joiners: {}, restarts: { every: 10d }", 12)]
     [TestCase("1d", ", staged: 2d", "restores: { every: 30d, backup-age: 30h }", 30)]
-    [TestCase("2d", "", "restores: { every: 30d, backup-age: 1h..1d }, operators: { swap-delay: 20m }", 24)]
+    [TestCase("2d", "", "restores: { every: 30d, backup-age: 1h..1d }, operators: { swap-delay: 20m }, "
+        + StoppingVerifiers, 24)]
     public void The_window_depends_on_neither_factor_nor_waves(string over, string rollout, string more, int hours)
     {
         (int Waves, string Factor)[] variants = [(1, "1"), (1, "7"), (1, "auto"), (8, "auto"), (3, "auto")];

@@ -24,7 +24,7 @@ public sealed class PremiseTests
         IReadOnlyList<Premise> rows = ScenarioPremises.Of(all[0], [all[^1]], release: []);
 
         Assert.That(rows.Select(row => row.Label).Distinct(),
-            Is.EqualTo((string[])["release", "operators", "recovery", "load", "period", "odd", "network"]));
+            Is.EqualTo((string[])["release", "operators", "hcu", "recovery", "load", "period", "odd", "network"]));
         Assert.That(rows.Single(row => row.Label is "odd").Text, Is.EqualTo(meaning));
     }
 

@@ -9,14 +9,14 @@ public sealed class RareCauseTests
     private const string Tiniest = "nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }";
 
     private const string Restores = "change: { chunks-affected: 100% }, rollout: { waves: 1, over: 1m }, "
-        + "restores: { every: 1800h, backup-age: 3m }, rare-cause: { event: restore }";
+        + "restores: { every: 1800h, backup-age: 3m }, rare-cause: { event: restore }, " + StoppingVerifiers;
 
     [Test]
     [Long]
     public void The_risk_of_a_rare_restore_is_that_of_the_closed_form()
     {
         (int seeds, string load) = Sizes.Of((8, LightLoad), full: (16, ""));
-        ScenarioResult result = Simulate.Yaml(Text($"strategies: hcu, {Restores}", Tiniest, load,
+        ScenarioResult result = Simulate.Yaml(Text($"strategies: hcu, {Restores}", Tiniest, load, QuickRestores,
             FormattableString.Invariant($"seeds: 1..{seeds}"))).Scenarios[0];
         RareCauseResult risks = result.RareCause!;
         StratumRisk with = risks.Find("hcu", Stratum.WithCause, RiskOutcome.Divergence)!;
@@ -32,7 +32,7 @@ public sealed class RareCauseTests
         Assert.That((with.Runs, without.Events, without.Runs, risks.IsTruncated),
             Is.EqualTo((seeds, 0, seeds / 4, false)));
         Assert.That(without.Risk.High, Is.EqualTo(1 - Math.Pow(0.025, 4.0 / seeds)).Within(1e-3));
-        Assert.That(result.Findings.Select(one => one.Code), Does.Contain("verifiers-stop"));
+        Assert.That(result.Answer, Does.Contain("not in flow-go"));
         Assert.That(new object?[] { result.Divergence, result.DivergenceRates }, Has.All.Null);
         Assert.That(ResultText.Of(result).Details[0], Does.Contain(
             $"{RareCauseText.Chance(with.Risk.Low.Value)} to {RareCauseText.Chance(with.Risk.High.Value)}"));
@@ -63,7 +63,8 @@ public sealed class RareCauseTests
     {
         IReadOnlyList<PlannedRun> runs = Runs("strategies: protocol-version, rollout: { waves: 1, over: 1m, across: "
             + $"epoch-switchover }}, {key}: {{ every: 100h }}, operators: {{ downtime: 1s }}, "
-            + $"rare-cause: {{ event: {cause}, role: {role}, seeds-without: 2 }}", Tiniest, LightLoad, "seeds: 1..3");
+            + $"rare-cause: {{ event: {cause}, role: {role}, seeds-without: 2 }}", Tiniest, QuickRestores,
+            "seeds: 1..3");
         Assert.That(runs, Has.Count.EqualTo(5));
         foreach (PlannedRun run in runs)
         {
@@ -88,7 +89,7 @@ public sealed class RareCauseTests
     public void Reports_weight_the_strata_keep_halts_and_say_what_diverges_anyway()
     {
         const string Anyway = @"rolling\s+diverges\s+anyway";
-        string study = Text($"strategies: [hcu, rolling], {Restores}", Tiniest, LightLoad, "seeds: 1..3");
+        string study = Text($"strategies: [hcu, rolling], {Restores}", Tiniest, QuickRestores, "seeds: 1..3");
         using Tiny tiny = new(study);
         string folder = Path.Combine(tiny.Results, "s", "study");
         Directory.CreateDirectory(folder);

@@ -6,13 +6,13 @@ namespace FlowSim.Tests.Scenarios.Studies;
 public sealed class RealTimeTests
 {
     private const string TwoDays = "strategies: [hcu], rollout: { over: 48h }, operators: { downtime: 1m }";
-    private const string Around = "real-time: around-height";
+    private const string Around = "real-time: around-height", Throughout = "real-time: throughout";
 
     [TestCase("verifiers: by-operator")]
     [TestCase("drain: { window: 1m }")]
     public void The_rollout_is_compressed_and_the_downtimes_are_not(string procedure)
     {
-        PlannedRun real = Runs($"{TwoDays}, {procedure}")[0], run = Runs($"{TwoDays}, {procedure}, {Around}")[0];
+        PlannedRun real = Runs($"{TwoDays}, {procedure}, {Throughout}")[0], run = Runs($"{TwoDays}, {procedure}")[0];
         Assert.That(real.Scenario.Compression, Is.Null);
         Assert.That(run.Scenario.Compression!.Factor, Is.GreaterThan(20));
         Assert.That(run.Spec.Upgrade!.Operators.Downtime.Value(0), Is.EqualTo(60_000_000_000));
@@ -25,10 +25,10 @@ public sealed class RealTimeTests
         Runs($"{TwoDays}, drain: {{}}, restarts: {{ every: 12h }}, {Around}")[0].Scenario.Compression!.Factor,
         Is.EqualTo(6));
 
-    [TestCase(TwoDays)]
+    [TestCase($"{TwoDays}, {StoppingVerifiers}")]
     [TestCase("strategies: [hcu], verifiers: by-operator")]
     public void Without_restarts_or_compression_the_runs_stay(string study) =>
-        Assert.That(Runs($"{study}, {Around}")[0].Id, Is.EqualTo(Runs(study)[0].Id));
+        Assert.That(Runs($"{study}, {Around}")[0].Id, Is.EqualTo(Runs($"{study}, {Throughout}")[0].Id));
 
     [TestCase(-1, true)]
     [TestCase(0, true)]
@@ -57,7 +57,7 @@ public sealed class RealTimeTests
     public void Compression_does_not_multiply_the_halts()
     {
         Assert.That(Halts(Around), Is.LessThan(0.5));
-        Assert.That(Halts("real-time: throughout"), Is.EqualTo(1));
+        Assert.That(Halts(Throughout), Is.EqualTo(1));
 
         static double Halts(string key) => Simulate.Yaml(Text("strategies: [hcu], rollout: { waves: 1, over: 10h }, "
             + $"verifiers: by-operator, verifier-restarts: {{ before: 0s, after: 10s }}, time-compression: 300, {key}",

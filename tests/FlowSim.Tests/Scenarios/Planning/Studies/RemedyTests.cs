@@ -5,15 +5,15 @@ namespace FlowSim.Tests.Scenarios.Studies;
 /// <summary>A study's messages offer only edits that pass planning.</summary>
 public sealed class RemedyTests
 {
-    private const string Day = "strategies: hcu, verifiers: by-operator, "
-        + "restarts: { every: upgrade, for: 1d, of: { role: execution, count: 1 } }";
+    private const string Day =
+        "strategies: hcu, restarts: { every: upgrade, for: 1d, of: { role: execution, count: 1 } }";
 
     [Test]
     public void The_edits_that_compress_an_outage_include_what_compression_rules_out()
     {
-        Assert.That(Mistake($"{Day}, recovery: runbook", "decides: [sealing-lost]"),
-            Does.Contain("'real-time: around-height', and remove 'recovery'. "));
-        Assert.That(Runs($"{Day}, real-time: around-height", "decides: [sealing-lost]"), Is.Not.Empty);
+        Assert.That(Mistake($"{Day}, real-time: throughout, recovery: runbook", "decides: [sealing-lost]"),
+            Does.Contain("remove 'real-time', and remove 'recovery'. "));
+        Assert.That(Runs(Day, "decides: [sealing-lost]"), Is.Not.Empty);
     }
 
     [Test]

@@ -7,13 +7,15 @@ internal sealed class ReturningNodeTests
 {
     private const string Nodes = "nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }";
     private const string One = "of: { role: execution, count: 1 }";
-    private const string AllChange = "change: { chunks-affected: 100% }, rollout: { waves: 1, over: 1m }";
+    private const string AllChange =
+        $"change: {{ chunks-affected: 100% }}, rollout: {{ waves: 1, over: 1m }}, {StoppingVerifiers}";
 
     /// <summary>At the factor 6, a simulated block stands for 4.8 s.</summary>
     [Test, Long]
     public void It_replays_the_blocks_that_stand_for_its_time_offline_and_counts_as_a_rejoin()
     {
-        string study = $"strategies: hcu, {AllChange}, restarts: {{ every: upgrade, for: 1h, {One} }}";
+        string study =
+            $"strategies: hcu, {AllChange}, restarts: {{ every: upgrade, for: 1h, returns-with: new-image, {One} }}";
         const string Sweep = "sweep: { offline-for: [48s, 1h] }";
         ulong lastOld = ActivationOf(Runs(study, Nodes, Sweep)[0]) - 1;
         WindowedCase[] returns = Returns(Result(study, Sweep));
@@ -78,7 +80,7 @@ internal sealed class ReturningNodeTests
     public void A_return_during_the_planned_pause_does_not_stretch_it()
     {
         var file = ScenarioFile.Of("s.yaml", Text("strategies: hcu, rollout: { roles: execution-and-verification }, "
-            + $"restarts: {{ every: upgrade, for: 1h, {One} }}", Nodes, LightLoad));
+            + $"restarts: {{ every: upgrade, for: 1h, returns-with: new-image, {One} }}", Nodes, LightLoad));
         ulong height = ActivationOf(Plan.Of(file)[0]);
         string tenBlocksLate = ExpandedFile.TextOf(file, file.Scenarios).Replace(
             FormattableString.Invariant($"upgrade-height: {height}"),

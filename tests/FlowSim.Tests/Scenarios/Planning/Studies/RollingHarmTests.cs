@@ -31,7 +31,7 @@ public sealed class RollingHarmTests
         Assert.That(run["diverged-nodes"], isHarmed ? Is.GreaterThan(1) : Is.EqualTo(1));
     }
 
-    [TestCase("wait-for: caught-up, ", false), TestCase("", true), Long]
+    [TestCase("wait-for: caught-up, ", false), TestCase("wait-for: started, ", true), Long]
     public void Sealing_stalls_without_a_bug_unless_operators_wait_for_the_loading(string wait, bool stalls)
     {
         Measurement run = Run("", $"{wait}soak: 5s, gate: exit", "ledger: in-process",

@@ -73,6 +73,7 @@ public sealed class ScheduleEstimateTests
     [TestCase("strategies: hcu", "divergence-window: 0s..2m")]
     [TestCase("strategies: hcu", "faults: [ { crash: { role: execution, count: 1 }, during: 0s..9s } ]")]
     [TestCase("strategies: hcu", "outages: ordinary")]
+    [TestCase("strategies: hcu", "processing: { load-state: 10m }")]
     public void Where_it_does_not_apply_the_plan_says_nothing(string study, string key = Seven) =>
         Assert.That(PlanOf($"{study}, {Restores}", key), Does.Not.Contain("Estimate for"));
 
@@ -84,7 +85,7 @@ public sealed class ScheduleEstimateTests
         Assert.That(PlanOf(Study).Split('\n').Where(one => one.Contains("Estimate for")),
             Is.EqualTo((string[])[$"  {line}"]));
 
-        using LiveSession session = LiveSessionTests.Open(Text(Study));
+        using LiveSession session = LiveSessionTests.Open(Text(Study, QuickRestores));
         using var state = JsonDocument.Parse(LiveJson.Of(session.State, 0));
         Assert.That(state.RootElement.GetProperty("panel").Texts("estimates"), Is.EqualTo((string[])[line]));
     }
@@ -106,12 +107,12 @@ public sealed class ScheduleEstimateTests
         1 - Math.Exp(-(days - (1 - Math.Exp(-Affected * days)) / Affected) / every);
 
     private static ScheduleEstimate? EstimateOf(string study, params string[] keys) =>
-        ScheduleEstimator.Of(ScenarioFile.Of("s.yaml", Text(study, keys)).Scenarios[0], 0);
+        ScheduleEstimator.Of(ScenarioFile.Of("s.yaml", Text(study, [.. keys, QuickRestores])).Scenarios[0], 0);
 
     private static string PlanOf(string study, params string[] keys)
     {
         using StringWriter text = new();
-        PlanText.Write(text, Runs(study, keys));
+        PlanText.Write(text, Runs(study, [.. keys, QuickRestores]));
         return text.ToString();
     }
 }

@@ -8,6 +8,13 @@ internal static class SomeStudy
     /// <summary>A tenth of the profile's transactions, which take most of a run's CPU time.</summary>
     public const string LightLoad = "pipeline: { workload: { rate: 0.5 } }";
 
+    /// <summary>A restore then takes no longer than a restart, so that restores can be frequent.</summary>
+    public const string QuickRestores = "processing: { load-state: 8s }";
+
+    /// <summary>No verifier checks a block under the wrong rules, and time compression also shortens downtimes.
+    /// </summary>
+    public const string StoppingVerifiers = "verifiers: like-execution";
+
     /// <summary>A file with the study in line 6 and the other keys from line 7 on.</summary>
     public static string Text(string study, params string[] keys) =>
         "format: 2\nscenarios:\n  - name: study\n    question: Why?\n    profile: mainnet-2025\n"
@@ -20,7 +27,8 @@ internal static class SomeStudy
     private static string Quick(string key, string study)
     {
         if (!key.StartsWith("pipeline: {", StringComparison.Ordinal)) return key;
-        if (study.Contains("orderings")) return key == LightLoad ? "" : key;
+        if (study.Contains("orderings") && !study.Contains("orderings: none"))
+            return key == LightLoad ? "" : key;
         return Having(Having(key, "workload", "rate", "0.5"), "switches", "ledger", "service");
 
         static string Having(string pipeline, string section, string name, string value)
@@ -45,6 +53,10 @@ internal static class SomeStudy
         .. PlanNotes.Of(runs).Where(note => !note.Contains("implemented in flow-go")),
     ];
 
+    /// <summary>The <see cref="Steps"/> without the restarts that the upgrade height triggers.</summary>
+    public static IEnumerable<(int Node, int Wave, SimTime Down, SimTime Back)> WaveSteps(RunSpec spec) => Steps(
+        spec with { Upgrade = spec.Upgrade! with { Rollouts = [.. spec.Upgrade.Rollouts.Where(IsInWaves)] } });
+
     /// <summary>When the rollouts take each node down and have it back.</summary>
     public static IEnumerable<(int Node, int Wave, SimTime Down, SimTime Back)> Steps(RunSpec spec)
     {
@@ -66,4 +78,6 @@ internal static class SomeStudy
         run.EffectiveScenario.Protocol!.Governance.Max(act => act.NewSoftwareFrom)
         ?? run.Spec.Upgrade!.Images[1].Behaviours.Max(behaviour => behaviour.FromHeight)?.Value
         ?? PlannedLength.ViewAt(run.Scenario.StudyActivation!.Value, run.Set);
+
+    private static bool IsInWaves(Rollout rollout) => rollout.NotBefore is null;
 }

@@ -73,7 +73,8 @@ public sealed class StudyArmTests
         foreach (PlannedRun run in runs)
         {
             Assert.That(Steps(run.Spec).Select(step => step.Down), Has.All.GreaterThanOrEqualTo(window.From), run.Name);
-            Assert.That(Steps(run.Spec).Select(step => step.Back), Has.All.LessThan(activation), run.Name);
+            Assert.That(WaveSteps(run.Spec).Select(step => step.Back), Has.All.LessThan(activation), run.Name);
+            Assert.That(Steps(run.Spec).Select(step => step.Back), Has.All.LessThan(window.Until), run.Name);
             if (run.Spec.Upgrade!.Operators.Restores is { } restores)
                 Assert.That(window.Until, Is.GreaterThanOrEqualTo(activation + restores.OldestBackup), run.Name);
         }
@@ -95,7 +96,7 @@ public sealed class StudyArmTests
             {
                 Assert.That(spec.Nodes, Is.EqualTo(specs[0].Nodes), "the same joiners");
                 Assert.That(spec.Upgrade!.Initial, Is.EqualTo(specs[0].Upgrade!.Initial));
-                Assert.That(Steps(spec), Is.EqualTo(Steps(specs[0])));
+                Assert.That(WaveSteps(spec), Is.EqualTo(WaveSteps(specs[0])));
                 Assert.That(Due(spec), Is.EqualTo(Due(specs[0])).And.Contain(true).And.Contain(false));
             }
 
@@ -127,7 +128,7 @@ public sealed class StudyArmTests
     [Test]
     public void Max_version_lengthens_the_period_by_two_swaps_and_is_only_for_hcu()
     {
-        PlannedRun plain = Runs("")[0];
+        PlannedRun plain = Runs(StoppingVerifiers)[0];
         IReadOnlyList<PlannedRun> capped = Runs("max-version: true");
         Assert.That(capped.Select(run => run.Spec.Upgrade!.Strategy.InitialRange is not null),
             Is.EqualTo([true, false, false]));
@@ -138,9 +139,10 @@ public sealed class StudyArmTests
     }
 
     [Test]
-    public void Canaries_go_first_and_the_other_nodes_keep_their_times()
+    public void Canaries_go_first_and_the_other_nodes_keep_their_times([Values("started", "caught-up")] string wait)
     {
-        IReadOnlyList<PlannedRun> runs = Runs("strategies: [rolling]", Sets("rollout: { canary: { soak: 2m } }"));
+        IReadOnlyList<PlannedRun> runs = Runs(
+            $"strategies: [rolling], rollout: {{ wait-for: {wait} }}", Sets("rollout: { canary: { soak: 2m } }"));
         var steps = Steps(runs[1].Spec).ToLookup(step => step.Wave == 0, step => (step.Node, step.Down, step.Back));
         Assert.That(steps[true].Select(step => runs[1].Spec.Nodes[step.Node].Role),
             Is.EquivalentTo(Enum.GetValues<Role>()));

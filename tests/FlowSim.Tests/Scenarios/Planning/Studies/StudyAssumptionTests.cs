@@ -36,11 +36,11 @@ public sealed class StudyAssumptionTests
             .SingleOrDefault(line => line.StartsWith("Reduced", StringComparison.Ordinal)),
         counts is null ? Is.Null : Is.EqualTo($"Reduced network: {counts} nodes."));
 
-    [TestCase("backup-age: 1d", "Every backup is from the start of the run (in own).")]
+    [TestCase("backup-age: 1d", "24 h (in own)")]
     [TestCase("chunk-alpha: 1", "1 (in own)")]
     [TestCase("upgrade-study: { rollout: { roles: execution-and-verification } }", "Under hcu (in own), only")]
-    [TestCase("upgrade-study: { verifiers: by-operator }", "Under hcu (in own), 'verifier-restarts' sets")]
-    [TestCase("upgrade-study: { verifiers: by-operator }", "Under hcu (in usual), verification nodes also stop")]
+    [TestCase("upgrade-study: { verifiers: like-execution }", "Under hcu (in usual), 'verifier-restarts' sets")]
+    [TestCase("upgrade-study: { verifiers: like-execution }", "restart within 20 s after the height (in usual)")]
     [TestCase("upgrade-study: { rollout: { late: { share: 30%, by: 2m } } }", "Late operators act 2 min (in own)")]
     [TestCase("backup-age: 10s..30s", "10 s to 30 s (in own)")]
     [TestCase("upgrade-study: { old-image-stops: one-block-later }", "after (in own)")]

@@ -10,7 +10,9 @@ public sealed class StudyDefaultTests
 
     [TestCase("strategies: hcu", "20 s", "10 s", Service)]
     [TestCase("strategies: hcu, operators: { swap-delay: 5m }", "5 min", "10 s", Service)]
-    [TestCase("strategies: hcu, rollout: { roles: execution-and-verification }", "20 s", null, Service)]
+    [TestCase("strategies: hcu, rollout: { roles: execution-and-verification }", "20 s", "10 s", Service)]
+    [TestCase($"strategies: hcu, rollout: {{ roles: execution-and-verification }}, {StoppingVerifiers}",
+        "20 s", null, Service)]
     [TestCase("strategies: rolling", null, "10 s", Service)]
     [TestCase("strategies: rolling, rollout: { roles: [consensus] }", null, "10 s", null)]
     [TestCase("strategies: rolling, operators: { downtime: { uniform: [4s, 8s] } }", null, "a median of 6 s", Service)]

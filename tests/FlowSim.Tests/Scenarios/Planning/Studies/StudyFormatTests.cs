@@ -18,7 +18,7 @@ public sealed class StudyFormatTests
         for (int subset = 0; subset < 1 << Keys.Length; subset++)
         {
             string study = string.Join(", ", Keys.Where((_, key) => (subset >> key & 1) == 1));
-            IReadOnlyList<PlannedRun> runs = Runs(study);
+            IReadOnlyList<PlannedRun> runs = study.Contains("restores") ? Runs(study, QuickRestores) : Runs(study);
             Assert.That(runs.Select(StrategyOf), Is.EqualTo(["hcu", "protocol-version", "rolling"]), study);
             Assert.That(Warnings(runs), Is.Empty, study);
             Assert.That(runs[0].Scenario.MayHalt, "a halt is a result");
@@ -26,13 +26,15 @@ public sealed class StudyFormatTests
     }
 
     [TestCase("", "strategies: [hcu, protocol-version, rolling], change: { chunks-affected: 1% }, rollout: { waves: "
-        + "[25%, 40%, rest], over: 3m, across: none, max-offline: 25% }, "
+        + "[25%, 40%, rest], over: 3m, across: none, max-offline: 25%, wait-for: started }, "
         + "operators: { downtime: 10s, swap-delay: 20s }")]
     [TestCase("restarts: {}, restores: {}, joiners: {}", "restarts: { every: 30m }, "
         + "restores: { every: 1h, backup-age: 1m..6m }, joiners: { share: 10%, on-old-image: 50% }")]
     [TestCase("joiners: { share: 0% }", "")]
     [TestCase("rollout: { staged: 0s, canary: none }, change: { bug: none }, max-version: false", "")]
-    [TestCase("rollout: { canary: true }", "rollout: { canary: { count: 1, soak: 1m } }")]
+    [TestCase("rollout: { canary: true, wait-for: started }",
+        "rollout: { canary: { count: 1, soak: 1m }, wait-for: started }")]
+    [TestCase("rollout: { max-offline: 25% }", "rollout: { max-offline: 25%, wait-for: caught-up }")]
     [TestCase("rollout: { canary: 10% }", "rollout: { canary: 1 }")]
     [TestCase("restarts: none, restores: None, joiners: none", "")]
     [TestCase("change: { chunks-affected: 2 % }", "change: { chunks-affected: 2% }")]
@@ -93,7 +95,8 @@ public sealed class StudyFormatTests
     [Test]
     public void The_other_keys_of_the_scenario_are_honoured()
     {
-        PlannedRun run = Runs("", "pipeline: { clusters: 3, workload: { rate: 2 }, switches: { ledger: in-process } }",
+        PlannedRun run = Runs("rollout: { over: 3m }",
+            "pipeline: { clusters: 3, workload: { rate: 2 }, switches: { ledger: in-process } }",
             "epoch: { target-view-time: 1250ms }", "parameters: { cruise-ctl-max-view-duration: 1600ms }",
             "protocol: { dkg-agreement: 85% }", "duration: { time: 2h }", "may-halt: false", "seeds: [7]",
             "divergence-window: 0s..90m", "faults: [ { crash: { role: access, count: 1 }, during: 100s..110s } ]")[0];
@@ -128,22 +131,22 @@ public sealed class StudyFormatTests
             "Clients send 0.5 requests per second", "changes the results of 1% of chunks",
             "on 0.3% of chunks (verifiers share it)", "The bug affects only the window's blocks.",
             "restarts every 30 min and is restored from a backup every 1 h",
-            "is 1 min to 6 min old, but no older than the run.", "5 new nodes join", "a chance of 50%",
-            "Rollout: 3 waves from 130 s to 310 s, across an epoch switchover. ",
-            "Activation: height or view 413, planned for 331 s.",
+            "is 1 min to 6 min old.", "5 new nodes join", "a chance of 50%",
+            "Rollout: 3 waves from 382 s to 562 s, across an epoch switchover. ",
+            "Activation: height or view 728, planned for 583 s.",
             "swap the software after 20 s. A restart takes 10 s.",
         ];
         Assert.That(facts.Where(fact => plan.ToString().Split(fact).Length != 2), Is.Empty, plan.ToString());
         Assert.That(plan.ToString(), Does.Contain(", 1 cluster\n").And.Contain("3 strategies × 1 case\n"));
     }
 
-    [TestCase("24h", "every restore returns", "Every backup is from the start of the run.")]
-    [TestCase("1m..24h", "most restores return", "A backup is 1 min to 24 h old, but no older than the run.")]
-    [TestCase("6m", "is capped at the start of the run", "A backup is 6 min old, but no older than the run.")]
-    public void A_backup_age_beyond_the_run_is_noted(string age, string note, string assumption)
+    [TestCase("24h", "A backup is 24 h old.")]
+    [TestCase("1m..24h", "A backup is 1 min to 24 h old.")]
+    [TestCase("6m", "A backup is 6 min old.")]
+    public void A_backup_has_its_written_age(string age, string assumption)
     {
-        IReadOnlyList<PlannedRun> runs = Runs($"restores: {{ backup-age: {age} }}");
-        Assert.That(Warnings(runs).Single(), Does.StartWith($"'backup-age: {age}'").And.Contain(note));
+        IReadOnlyList<PlannedRun> runs = Runs($"restores: {{ backup-age: {age} }}", QuickRestores);
+        Assert.That(Warnings(runs), Is.Empty);
         Assert.That(runs[0].Scenario.StudyAssumptions, Has.One.Contains(assumption));
     }
 

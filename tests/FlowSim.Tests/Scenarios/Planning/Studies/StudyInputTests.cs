@@ -14,6 +14,9 @@ public sealed class StudyInputTests
     private const string Days = "change: { chunks-affected: 0.001% }, rollout: { over: 2d }, restarts: { every: 10d }, "
         + "restores: { every: 30d, backup-age: 1d }, operators: { downtime: 2m, swap-delay: 5m }";
 
+    /// <summary>The estimate ignores halts, so it replaces runs only where verifiers stop at the height.</summary>
+    private const string Estimated = $"strategies: [hcu, protocol-version], {SomeStudy.StoppingVerifiers}";
+
     private const string RestoreRate = "assumed: [ { name: restore-rate, because: no operator publishes it, "
         + "instead: [ { name: rare, upgrade-study: { restores: { every: 30d } } } ] } ]";
 
@@ -31,7 +34,8 @@ public sealed class StudyInputTests
             "chunks-affected=0.0001%", "chunks-affected=0.01%", "restore-rate=every-300d", "restore-rate=every-3d",
             "backup-age=2.4h", "backup-age=10d", "staging=2d", "restart-rate=every-100d", "restart-rate=every-24h",
             "joiners=none", "joiners=29%", "joiner-image=new", "joiner-image=old", "downtime=40s", "downtime=6m",
-            "swap-delay=100s", "swap-delay=15m", "execution-nodes=5", "execution-nodes=9",
+            "swap-delay=100s", "swap-delay=15m", "verifier-restarts=100s", "verifier-restarts=15m", "execution-nodes=5",
+            "execution-nodes=9",
         ]));
         foreach ((string variant, string written, string edited) in ((string, string, string)[])
         [
@@ -51,7 +55,7 @@ public sealed class StudyInputTests
     [Test, Long]
     public void The_estimate_ranks_the_inputs_and_finds_reversals_without_a_run()
     {
-        using Tiny tiny = new(SomeStudy.Text($"strategies: [hcu, protocol-version], {Days}", Tiniest));
+        using Tiny tiny = new(SomeStudy.Text($"{Estimated}, {Days}", Tiniest));
         (int code, string output, string error) = tiny.Call("sensitivity", "--estimate", "--json");
         Assert.That((code, Directory.Exists(tiny.Results)), Is.EqualTo((ExitCode.Ok, false)), error);
         using var json = JsonDocument.Parse(output);
@@ -67,7 +71,7 @@ public sealed class StudyInputTests
 
     [Test]
     public void The_estimates_also_show_the_reversal_by_a_listed_variant() => Assert.That(
-        InputsOf($"strategies: [hcu, protocol-version], {Minutes}", RestoreRate).Reversals.Select(one => one.Variant),
+        InputsOf($"{Estimated}, {Minutes}", RestoreRate).Reversals.Select(one => one.Variant),
         Does.Contain("restore-rate=rare"));
 
     [Test, Long]
@@ -93,17 +97,17 @@ public sealed class StudyInputTests
         }
     }
 
-    [TestCase("strategies: [hcu, rolling]", Direct)]
-    [TestCase("strategies: hcu, verifiers: by-operator", Direct)]
-    [TestCase("strategies: hcu", "decides: [halted]")]
+    [TestCase($"strategies: [hcu, rolling], {SomeStudy.StoppingVerifiers}", Direct)]
+    [TestCase("strategies: hcu", Direct)]
+    [TestCase($"strategies: hcu, {SomeStudy.StoppingVerifiers}", "decides: [halted]")]
     public void What_the_estimate_cannot_decide_is_left_to_runs(string study, string key)
     {
         VariedInputs inputs = InputsOf($"{study}, {Minutes}", key);
         Assert.That(inputs.Estimated, Is.Empty);
-        Assert.That(inputs.Simulated, Does.Contain("backup-age=10m"), "the window follows no older backup");
+        Assert.That(inputs.Simulated, Does.Contain("backup-age=20m"));
     }
 
-    [TestCase("verifiers: by-operator", "verifier-restarts=3.3m", "verifier-restarts=30m")]
+    [TestCase("verifiers: by-operator", "verifier-restarts=7s", "verifier-restarts=60s")]
     [TestCase("verifiers: by-operator, verifier-restarts: { before: 0s, after: 9s }",
         "verifier-restarts=3s", "verifier-restarts=27s")]
     [TestCase("verifiers: like-execution")]
@@ -131,8 +135,8 @@ public sealed class StudyInputTests
     [Test, Long]
     public void A_listed_restore_rate_is_simulated_and_ranked_with_the_other_inputs()
     {
-        using Tiny tiny = new(SomeStudy.Text($"strategies: [hcu, protocol-version], {Minutes}", Tiniest, Direct,
-            SomeStudy.LightLoad, RestoreRate).Replace("mainnet-2025", Plain));
+        using Tiny tiny = new(SomeStudy.Text($"{Estimated}, {Minutes}", Tiniest, Direct,
+            SomeStudy.QuickRestores, RestoreRate).Replace("mainnet-2025", Plain));
         (int code, string output, string error) = tiny.Call("sensitivity", "--workers", "1");
         Assert.That(code, Is.Not.EqualTo(ExitCode.BadInput), error);
         Assert.That(output, Does.Match(@"(?s)estimates from the schedule.*study: 4 runs to simulate.*runs simulated"));
@@ -146,7 +150,7 @@ public sealed class StudyInputTests
     }
 
     /// <summary>Only the other variants decide the exit code.</summary>
-    [TestCase(Direct, "backup-age=10m", true)]
+    [TestCase(Direct, "backup-age=20m", true)]
     [TestCase("assumed: [ { name: backups, because: nobody knows their age, "
         + "instead: [ { name: old, upgrade-study: { restores: { backup-age: 10m } } } ] } ]", "backups=old", false)]
     public void A_variant_is_of_an_input_unless_it_is_listed(string assumed, string variant, bool isOfInput)
@@ -161,7 +165,7 @@ public sealed class StudyInputTests
 
     private static VariedInputs InputsOf(string study, string key = Direct)
     {
-        var file = ScenarioFile.Of("s.yaml", SomeStudy.Text(study, Tiniest, key));
+        var file = ScenarioFile.Of("s.yaml", SomeStudy.Text(study, Tiniest, key, SomeStudy.QuickRestores));
         return InputSensitivity.Of(file, file.Scenarios[0])!.Result;
     }
 }

@@ -34,8 +34,8 @@ public sealed class StudyPlanTests
 
         TestContext.Out.WriteLine(Text(study, keys));
         Assert.That(Warnings(runs),
-            Has.All.Matches(@"join instead of|restart one at a time|^'backup-age|fewer than one affected chunk"
-                + "|write 'wait-for: caught-up'"));
+            Has.All.Matches(@"join instead of|restart one at a time|fewer than one affected chunk"
+                + "|restores leave fewer"));
         foreach (IGrouping<ulong, PlannedRun> same in runs.GroupBy(run => run.Spec.Seed))
         {
             PlannedRun rolling = same.Single(run => StrategyOf(run) is "rolling");
@@ -63,7 +63,8 @@ public sealed class StudyPlanTests
     public void The_duration_changes_nothing_but_the_end()
     {
         const string Study = "restarts: {}, restores: {}, joiners: {}";
-        foreach ((PlannedRun usual, PlannedRun longer) in Runs(Study).Zip(Runs(Study, "duration: { time: 3h }")))
+        foreach ((PlannedRun usual, PlannedRun longer) in
+            Runs(Study, QuickRestores).Zip(Runs(Study, QuickRestores, "duration: { time: 3h }")))
         {
             Assert.That(longer.Scenario.DivergenceWindow, Is.EqualTo(usual.Scenario.DivergenceWindow));
             Assert.That(usual.Spec.Stop.Time, Is.EqualTo(usual.Scenario.DivergenceWindow!.ObservedUntil));
@@ -100,7 +101,7 @@ public sealed class StudyPlanTests
         Assert.That(run.Spec.Upgrade!.Initial, Is.EqualTo(rolling.Spec.Upgrade!.Initial));
         Assert.That(CanonicalForm.Json(run.Spec.Upgrade.Operators),
             Is.EqualTo(CanonicalForm.Json(rolling.Spec.Upgrade.Operators)));
-        Assert.That(Steps(run.Spec), Is.EqualTo(Steps(rolling.Spec).Where(step => StrategyOf(run) is not "hcu"
+        Assert.That(WaveSteps(run.Spec), Is.EqualTo(Steps(rolling.Spec).Where(step => StrategyOf(run) is not "hcu"
             || run.Spec.Nodes[step.Node].Role is not (Role.Execution or Role.Verification))));
     }
 

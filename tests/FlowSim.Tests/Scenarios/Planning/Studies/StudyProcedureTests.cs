@@ -45,16 +45,17 @@ public sealed class StudyProcedureTests
     }
 
     [Test]
-    public void Restarts_by_operators_and_early_nodes_turn_automatic_compression_off()
+    public void Real_time_throughout_and_early_nodes_turn_automatic_compression_off()
     {
         Assert.That(Runs("strategies: hcu, rollout: { over: 10h }")[0].Scenario.Compression, Is.Not.Null);
-        Assert.That(Runs($"{ByOperator}, rollout: {{ over: 10h }}")[0].Scenario.Compression, Is.Null);
+        Assert.That(Runs("strategies: hcu, rollout: { over: 10h }, real-time: throughout")[0].Scenario.Compression,
+            Is.Null);
         Assert.That(Runs("strategies: hcu, rollout: { over: 10h }, early: { execution: 2, before: 5h }")[0].Scenario
             .Compression, Is.Null);
     }
 
-    [TestCase("verifiers: like-execution, early: none, outdated: none, change: { release: minor }")]
-    [TestCase("early: { execution: 0 }, outdated: {}, verifier-restarts: { before: 1h }")]
+    [TestCase("verifiers: by-operator, early: none, outdated: none, change: { release: minor }")]
+    [TestCase("early: { execution: 0 }, outdated: {}, verifier-restarts: { before: 0s }")]
     public void Keys_that_ask_for_nothing_keep_the_runs(string keys) =>
         Assert.That(Runs(keys).Select(run => run.Asked), Is.EqualTo(Runs("").Select(run => run.Asked)));
 
@@ -82,7 +83,8 @@ public sealed class StudyProcedureTests
     [Test]
     public void Conditions_and_assumptions_override_the_study_within_one_schedule()
     {
-        string text = Text("strategies: hcu", Early, "assumed: [ { name: share, because: unknown, instead: "
+        string text = Text($"strategies: hcu, {StoppingVerifiers}", Early,
+            "assumed: [ { name: share, because: unknown, instead: "
             + "[ { name: more, upgrade-study: { change: { chunks-affected: 5% } } } ] } ]",
             "sets: [ { name: a }, { name: b, upgrade-study: { change: { chunks-affected: 2% } } } ]",
             "challenge: [share=more, 'early,share=more']");
@@ -108,7 +110,9 @@ public sealed class StudyProcedureTests
     [TestCase("verifiers: by-operator, orderings: all", true)]
     [TestCase("verifiers: by-operator, orderings: { knowledge: snapshot }", true)]
     [TestCase("verifiers: by-operator, orderings: { verifiers: like-execution }, max-version: exact", false)]
-    [TestCase("orderings: all", false)]
+    [TestCase("verifiers: like-execution, orderings: all", false)]
+    [TestCase("max-version: exact, orderings: all", false)]
+    [TestCase("orderings: all", true)]
     public void Orderings_take_the_studys_verifiers_by_default(string keys, bool swaps) => Assert.That(
         ScenarioFile.Of("s.yaml", Text($"strategies: hcu, {keys}").Replace(Small, ""))
             .Scenarios[0].OrderingArms.Single().SwapsVerifiers, Is.EqualTo(swaps));
@@ -126,8 +130,9 @@ public sealed class StudyProcedureTests
         .Message, Does.Contain("this scenario has none"));
 
     [TestCase("strategies: rolling, early: { execution: 1 }", "'upgrade-study.early' has no effect")]
-    [TestCase("strategies: rolling, verifiers: by-operator", "'upgrade-study.verifiers' (by-operator) has no effect")]
-    [TestCase("verifier-restarts: { after: 0s }", "'upgrade-study.verifier-restarts' has no effect")]
+    [TestCase($"strategies: rolling, {StoppingVerifiers}", "'upgrade-study.verifiers' (like-execution) has no effect")]
+    [TestCase($"{StoppingVerifiers}, verifier-restarts: {{ after: 0s }}",
+        "'upgrade-study.verifier-restarts' has no effect")]
     public void An_idle_key_is_noted(string study, string words) =>
         Assert.That(Warnings(Runs(study)), Has.One.Contain(words));
 
@@ -143,7 +148,7 @@ public sealed class StudyProcedureTests
 
     /// <summary>Every chunk differs, so that any exposure shows.</summary>
     [TestCase(ByOperator + ", verifier-restarts: { before: 30s, after: 30s }", true)]
-    [TestCase("strategies: hcu, early: { execution: 3, before: 30s }", true)]
+    [TestCase($"strategies: hcu, {StoppingVerifiers}, early: {{ execution: 3, before: 30s }}", true)]
     [TestCase("strategies: hcu, outdated: { execution: 1 }, max-version: exact", false)]
     [TestCase("strategies: hcu, early: { execution: 3, verification: 5, before: 30s }, max-version: exact", false)]
     [Long]

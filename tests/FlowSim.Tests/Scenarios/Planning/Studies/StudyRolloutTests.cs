@@ -15,7 +15,7 @@ public sealed class StudyRolloutTests
     public void Only_the_listed_roles_have_waves(string roles, string strategies, Role[] expected)
     {
         RunSpec spec = Runs($"{strategies}, rollout: {{ {roles} }}")[0].Spec;
-        Assert.That(Steps(spec).Select(step => spec.Nodes[step.Node].Role).Distinct(), Is.EquivalentTo(expected));
+        Assert.That(WaveSteps(spec).Select(step => spec.Nodes[step.Node].Role).Distinct(), Is.EquivalentTo(expected));
     }
 
     [Test]

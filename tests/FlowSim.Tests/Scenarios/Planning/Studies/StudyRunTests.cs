@@ -13,7 +13,7 @@ public sealed class StudyRunTests
         string strategy)
     {
         PlannedRun run = Runs($"strategies: {strategy}, change: {{ chunks-affected: 100% }}, {Across}, "
-            + "restarts: { every: 10m }")[0];
+            + $"restarts: {{ every: 10m }}, {StoppingVerifiers}")[0];
         (Measurement measured, _) = Simulate(run);
         Assert.That((measured["manifest-restarts"], measured["upgrades-passed"]), Is.EqualTo((0, 1)));
         Assert.That(new object?[] { measured.Halted, measured.ForkedSince, measured.UnsealedSince }, Has.All.Null);

@@ -11,7 +11,8 @@ public sealed class TimeCompressionTests
         + "rollout: { over: 2d, staged: 3d, across: epoch-switchover }, restarts: { every: 10d }, "
         + "restores: { every: 30d, backup-age: 1d }, joiners: {}";
 
-    private const string Slow = "operators: { downtime: { lognormal: { median: 2m, sigma: 0.5 } }, swap-delay: 5m }";
+    private const string Slow = "operators: { downtime: { lognormal: { median: 2m, sigma: 0.5 } }, swap-delay: 5m }, "
+        + StoppingVerifiers;
 
     [TestCase(0, 100, 0)]
     [TestCase(1_000, 1, 1_000)]
@@ -34,7 +35,8 @@ public sealed class TimeCompressionTests
     [TestCase("rollout: { over: 2d }, restores: { every: 30d, backup-age: 0s..3h }", 3 * 60)]
     [TestCase("rollout: { over: 2d, staged: 2h }", 2 * 60)]
     public void The_shortest_interval_sets_the_factor(string study, int minutes) => Assert.That(
-        Runs(study)[0].Scenario.Compression, Is.EqualTo(new TimeCompression(minutes / StudyClock.Separation)));
+        Runs($"{study}, {StoppingVerifiers}")[0].Scenario.Compression,
+        Is.EqualTo(new TimeCompression(minutes / StudyClock.Separation)));
 
     [Test]
     public void A_slow_restart_lowers_the_factor() => Assert.That(
@@ -60,10 +62,11 @@ public sealed class TimeCompressionTests
         Assert.That(Mistake("rollout: { over: 2d }, time-compression: 5", fault), Does.Contain("cannot be compressed"));
     }
 
-    [Test]
-    public void The_assumptions_say_what_the_simulated_downtimes_stand_for() => Assert.That(
-        Runs("rollout: { over: 2d }, operators: { downtime: 2m, swap-delay: 10m }, time-compression: 24")[0].Scenario
-            .StudyAssumptions, Has.Some.Contain("simulated as 10 s and 25 s, which stand for 4 min and 10 min"));
+    [TestCase(StoppingVerifiers, "simulated as 10 s and 25 s, which stand for 4 min and 10 min")]
+    [TestCase("verifiers: by-operator", "Downtimes and the verifiers' restarts around the height are not compressed")]
+    public void The_assumptions_say_what_the_simulated_downtimes_stand_for(string verifiers, string words) =>
+        Assert.That(Runs("rollout: { over: 2d }, operators: { downtime: 2m, swap-delay: 10m }, time-compression: 24, "
+            + verifiers)[0].Scenario.StudyAssumptions, Has.Some.Contain(words));
 
     [Test]
     public void An_uncompressed_study_has_one_shard_per_run_and_states_its_length()
@@ -195,7 +198,7 @@ public sealed class TimeCompressionTests
         const int Factor = 1_000;
         using Written files = new Written().With("s.yaml", Text("strategies: hcu, change: { chunks-affected: 0.1% }, "
             + "rollout: { over: 2d, staged: 2d, across: epoch-switchover }, restarts: { every: 2d }, "
-            + $"operators: {{ downtime: 2m }}, time-compression: {Factor}"));
+            + $"operators: {{ downtime: 2m }}, time-compression: {Factor}, {StoppingVerifiers}"));
         string Command(string verb, params string[] more)
         {
             using StringWriter output = new();

@@ -7,7 +7,9 @@ public sealed class TimeOfflineTests
 {
     private const string One = "of: { role: execution, count: 1 }";
     private const string Once = $"restarts: {{ every: upgrade, for: 1h, {One} }}";
+    private const string Upgraded = $"restarts: {{ every: upgrade, for: 1h, {One}, returns-with: new-image }}";
     private const string Daily = $"restarts: {{ every: 1d, for: 1h, {One} }}";
+    private const string DailyUpgraded = $"restarts: {{ every: 1d, for: 1h, {One}, returns-with: new-image }}";
     private const string MinuteToDay = "sweep: { offline-for: [1m, 10m, 1h, 6h, 1d] }";
 
     /// <summary>A minute is 75 blocks, a day is 144 times ten minutes, and a wave of 16 h is 96 times that.</summary>
@@ -27,10 +29,11 @@ public sealed class TimeOfflineTests
         Assert.That(runs[0].End.TotalSeconds, Is.LessThan(2 * 3_600), "a day is not simulated as a day");
     }
 
-    [TestCase(Once, MinuteToDay, "diverged-per-exposed-start")]
-    [TestCase($"{Once}, max-version: true", MinuteToDay, "diverged-execution-share")]
-    [TestCase(Daily, MinuteToDay, "diverged-execution-share")]
-    [TestCase(Once, "sweep: { upgrade-study.restarts.of.count: [1, 2] }", "diverged-execution-share")]
+    [TestCase(Upgraded, MinuteToDay, "diverged-per-exposed-start")]
+    [TestCase(Once, MinuteToDay, "diverged-execution-share")]
+    [TestCase($"{Upgraded}, max-version: true", MinuteToDay, "diverged-execution-share")]
+    [TestCase(DailyUpgraded, MinuteToDay, "diverged-execution-share")]
+    [TestCase(Upgraded, "sweep: { upgrade-study.restarts.of.count: [1, 2] }", "diverged-execution-share")]
     public void The_risk_decides_only_if_all_sets_have_the_same_exposed_starts(string study, string sweep, string main)
     {
         Assert.That(Runs($"strategies: hcu, {study}", sweep)[0].Scenario.Criteria.Decides,
@@ -47,7 +50,6 @@ public sealed class TimeOfflineTests
 
     [TestCase("strategies: [hcu, rolling]", "write 'over: 38h' or more", "rollout: { over: 38h }")]
     [TestCase("strategies: hcu, joiners: {}", "write 'over: 38h' or more", "rollout: { over: 38h }")]
-    [TestCase("strategies: hcu, verifiers: by-operator", "'real-time: around-height'", "real-time: around-height")]
     [TestCase("strategies: hcu, early: { execution: 1 }", "write 'time-compression: 1'", "time-compression: 1")]
     public void A_day_that_cannot_be_compressed_is_refused_with_an_edit_that_works(
         string study, string advice, string edit)
@@ -57,9 +59,14 @@ public sealed class TimeOfflineTests
     }
 
     [Test]
-    public void One_message_names_every_edit() => Assert.That(
-        Mistake($"strategies: hcu, restarts: {{ for: 1d, {One} }}, rollout: {{ staged: 1m }}, verifiers: by-operator"),
-        Does.Contain("remove 'staged'").And.Contain("every: upgrade").And.Contain("'real-time: around-height'"));
+    public void One_message_names_every_edit()
+    {
+        Assert.That(
+            Mistake($"strategies: hcu, restarts: {{ for: 1d, {One} }}, rollout: {{ staged: 1m }}, "
+                + "real-time: throughout"),
+            Does.Contain("remove 'staged'").And.Contain("every: upgrade").And.Contain("remove 'real-time'"));
+        Assert.That(Runs($"strategies: hcu, restarts: {{ every: upgrade, for: 1d, {One} }}"), Is.Not.Empty);
+    }
 
     [TestCase("restarts: { every: upgrade, for: 1m }", "needs 'for' and 'of'")]
     [TestCase($"restarts: {{ every: upgrade, {One} }}", "needs 'for' and 'of'")]
@@ -73,10 +80,10 @@ public sealed class TimeOfflineTests
     public void What_cannot_be_simulated_is_refused(string study, string words) =>
         Assert.That(Mistake($"strategies: hcu, {study}"), Does.Contain(words));
 
-    [TestCase(Daily, "offline at the activation in only 1 of 25 runs")]
+    [TestCase(DailyUpgraded, "offline at the activation in only 1 of 25 runs")]
     [TestCase("restarts: { every: 10m, for: 10m }", "50% of the consensus nodes are offline")]
     [TestCase("restarts: { every: upgrade, for: 1m, of: { role: consensus, count: 2 } }", "40% of the consensus nodes")]
-    [TestCase("restarts: { every: 1h, returns-with: image-on-disk }", ".returns-with' (image-on-disk) has no effect")]
+    [TestCase("restarts: { every: 1h, returns-with: new-image }", ".returns-with' (new-image) has no effect")]
     public void A_study_that_would_miss_the_question_gets_a_note(string study, string words) =>
         Assert.That(Warnings(Runs($"strategies: hcu, {study}")), Has.One.Contains(words));
 
@@ -91,15 +98,16 @@ public sealed class TimeOfflineTests
         Assert.That(Warnings(runs), Has.One.Contains("every node every 30 min").And.None.Contains("no effect"));
     }
 
-    [Test]
-    public void The_usual_study_has_no_note_and_states_what_it_assumes()
+    [TestCase(Once, "old")]
+    [TestCase(Upgraded, "new")]
+    public void The_usual_study_has_no_note_and_states_what_it_assumes(string outage, string image)
     {
         IReadOnlyList<PlannedRun> runs =
-            Runs($"strategies: hcu, change: {{ chunks-affected: 0.001% }}, {Once}", MinuteToDay, "seeds: 1..8");
+            Runs($"strategies: hcu, change: {{ chunks-affected: 0.001% }}, {outage}", MinuteToDay, "seeds: 1..8");
         Assert.That(Warnings(runs), Is.Empty);
         var premises = runs[0].Scenario.StudyPremises.ToLookup(one => one.Label);
         Assert.That(premises["nodes"].Single().Text, Does.Match("1 min .* 24 h takes 1 execution node offline once"));
-        Assert.That(premises["hcu"].Single().Text, Does.EndWith("returns with the new image."));
+        Assert.That(premises["hcu"].Select(one => one.Text), Has.One.EndsWith($"returns with the {image} image."));
     }
 
     [Test]

@@ -9,7 +9,7 @@ public sealed class UnfinishedObservationTests
 {
     private const string Nodes = "nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }";
     private const string One = "{ role: execution, count: 1 }";
-    private const string Staged = "strategies: hcu, change: { chunks-affected: 100% }, "
+    private const string Staged = $"strategies: hcu, {StoppingVerifiers}, change: {{ chunks-affected: 100% }}, "
         + "rollout: { roles: execution-and-verification, over: 1m, staged: 20s }";
 
     private const string Crash = $"faults: [ {{ crash: {One}, during: 30s..420s }} ]";

@@ -12,11 +12,11 @@ public sealed class UnsafeOrderingsTests
     private const string ByWeight = "event: unsafe-orderings, allocation: by-weight";
 
     private const string Restores = "change: { chunks-affected: 100% }, rollout: { waves: 1, over: 1m }, "
-        + "restores: { every: 4m, backup-age: 2m }";
+        + "restores: { every: 4m, backup-age: 2m }, " + StoppingVerifiers;
 
     private const string Mixed = "strategies: hcu, change: { chunks-affected: 100% }, rollout: { waves: 1, over: 1m, "
         + "staged: 40s }, restarts: { every: 10m }, restores: { every: 8m, backup-age: 30s..2m }, "
-        + "joiners: { share: 10%, on-old-image: 50% }";
+        + "joiners: { share: 10%, on-old-image: 50% }, " + StoppingVerifiers;
 
     [Test]
     public void The_expected_schedule_has_the_joiners_and_laggards_of_the_planned_run()
@@ -43,7 +43,7 @@ public sealed class UnsafeOrderingsTests
     public void Orderings_at_their_actual_times_predict_which_execution_nodes_diverge(int seeds)
     {
         List<(bool Predicted, bool Diverged)> nodes = [];
-        foreach (PlannedRun run in Runs(Mixed, Tiniest, Sizes.Of(LightLoad, full: ""),
+        foreach (PlannedRun run in Runs(Mixed, Tiniest, QuickRestores, Sizes.Of(LightLoad, full: ""),
             FormattableString.Invariant($"seeds: 1..{seeds}")))
         {
             RunObserver observer = new(run.Key, run.Spec, run.Scenario.WarmupViews);
@@ -74,7 +74,7 @@ public sealed class UnsafeOrderingsTests
         Assert.That(top.Weight, Is.EqualTo(Math.Pow(lost, 4)).Within(4).Percent);
 
         static Scenario ScenarioOf(string seeds) =>
-            Runs($"strategies: hcu, {Restores}, {Cause}", Tiniest, $"seeds: {seeds}")[0].Scenario;
+            Runs($"strategies: hcu, {Restores}, {Cause}", Tiniest, QuickRestores, $"seeds: {seeds}")[0].Scenario;
     }
 
     [Test, Long]
@@ -114,8 +114,8 @@ public sealed class UnsafeOrderingsTests
     public void By_weight_the_written_seeds_run_and_give_the_upper_limit_and_rare_strata_are_filled_up()
     {
         RareCauseResult risks = Simulate.Yaml(Text("strategies: hcu, change: { chunks-affected: 100% }, rollout: { "
-            + $"waves: 1, over: 1m }}, restores: {{ every: 1h, backup-age: 2m }}, rare-cause: {{ {ByWeight} }}",
-            Tiniest, LightLoad, "seeds: 1..5")).Scenarios[0].RareCause!;
+            + $"waves: 1, over: 1m }}, restores: {{ every: 1h, backup-age: 2m }}, rare-cause: {{ {ByWeight} }}, "
+            + StoppingVerifiers, Tiniest, QuickRestores, "seeds: 1..5")).Scenarios[0].RareCause!;
         ulong[][] seeds = [.. risks.Samples.Select(sample => sample.Runs.Select(run => run.Seed).ToArray())];
         Assert.That(seeds.SelectMany(one => one).Where(seed => seed < SeedScreening.Stride),
             Is.EquivalentTo((ulong[])[1, 2, 3, 4, 5]));
@@ -135,7 +135,8 @@ public sealed class UnsafeOrderingsTests
     public void Shards_of_a_study_with_real_durations_give_the_total_and_its_parts()
     {
         using Tiny tiny = new(Text("strategies: hcu, change: { chunks-affected: 100% }, rollout: { waves: 1, "
-            + $"over: 2h }}, restores: {{ every: 2d, backup-age: 2h }}, {Cause}", Tiniest, LightLoad));
+            + $"over: 2h }}, restores: {{ every: 2d, backup-age: 2h }}, {Cause}, {StoppingVerifiers}", Tiniest,
+            QuickRestores));
         foreach (string shard in (string[])["1/2", "2/2"]) Assert.That(tiny.Run("--shard", shard).Code, Is.Zero);
         (int code, string output, string error) = tiny.Run();
         Assert.That(code, Is.Zero, error);
