@@ -186,7 +186,11 @@ public sealed class UpgradeWorldTests
     internal static RunSpec Spec(UpgradeSpec upgrade) => FiveRoles.Spec with
     {
         Upgrade = upgrade,
-        Processing = FiveRoles.Spec.Processing with { ReachLedger = Quantiles.Constant(0) },
+        Processing = FiveRoles.Spec.Processing with
+        {
+            ReachLedger = Quantiles.Constant(0),
+            LoadState = Quantiles.Constant(0),
+        },
         Pipeline = FiveRoles.Spec.Pipeline! with
         {
             Execution = ExecutionSpec.FlowGo with { Ledger = LedgerPlace.Service },

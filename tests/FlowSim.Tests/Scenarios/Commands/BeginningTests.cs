@@ -8,7 +8,7 @@ public sealed class BeginningTests
     /// <summary>The warnings that are about a file, and not about the network that it studies.</summary>
     private static readonly string[] OfSetUp =
     [
-        "verifiers-stop", "direct-runs", "ignored-flag", "early-end", "compression-bias",
+        "direct-runs", "ignored-flag", "early-end", "compression-bias",
         "leader-only-finality", "collection-outage", "overload", OverrideText.Code,
     ];
 

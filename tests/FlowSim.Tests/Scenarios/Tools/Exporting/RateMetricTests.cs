@@ -39,7 +39,7 @@ public sealed class RateMetricTests
     [Test, Long]
     public void One_grouping_of_all_runs_gives_the_printed_rates_and_naming_a_rate_changes_none()
     {
-        using Tiny tiny = new(Study.Replace("1..3", "1..2")
+        using Tiny tiny = new(Study.Replace("1..3", "5..6")
             .Replace("execution: 3", "execution: 6")
             .Replace("over: 1m", "over: 2m") + Sweep);
         KeyTable grid = Answered.Of(tiny).Table;
