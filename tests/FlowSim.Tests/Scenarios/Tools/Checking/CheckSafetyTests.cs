@@ -13,7 +13,7 @@ public sealed class CheckSafetyTests
     public void Older_backups_raise_divergence_in_every_format()
     {
         const string Rise = "runs with a divergence rose from 0 of 1 to 1 of 1 (inconclusive)";
-        const string Nodes = "diverged execution nodes rose from 0 of 6 to 2 of 6 (inconclusive)";
+        const string Nodes = "diverged execution nodes rose from 0 of 6 to 3 of 6 (inconclusive)";
         using Tiny tiny = new(Study("30s"));
         Assert.That(Check("--accept", "first").Code, Is.EqualTo(ExitCode.Ok));
         string stored = File.ReadAllText(tiny.PathOf("s.baseline"));
@@ -27,19 +27,19 @@ public sealed class CheckSafetyTests
         Assert.That(XDocument.Parse(Text("s/check.xml")).Descendants("failure").Single().Attribute("message")!.Value,
             Is.EqualTo(Rise));
         using var json = JsonDocument.Parse(Text("s/check.json"));
-        Assert.That(json.RootElement.GetProperty("safety")[0].GetProperty("now").GetInt32(), Is.EqualTo(2));
+        Assert.That(json.RootElement.GetProperty("safety")[0].GetProperty("now").GetInt32(), Is.EqualTo(3));
 
         // As a release without window metrics wrote it.
         File.WriteAllText(tiny.PathOf("s.baseline"), WindowMetrics.All.Aggregate(
             Regex.Replace(stored, "plan: counted in: .*\n", ""),
             (text, metric) => Regex.Replace(text, $@"(?m)^{metric.Name} .*\n| {metric.Name}(?= |$)", "")));
-        Assert.That(Check().Error, Does.Contain(": diverged nodes of any role in whole runs rose from 0 to 2 (")
+        Assert.That(Check().Error, Does.Contain(": diverged nodes of any role in whole runs rose from 0 to 3 (")
             .And.Not.Contain("window changed"));
 
         // The share of chunks is part of the set's name.
         Check("--accept", "second");
         File.WriteAllText(tiny.Scenario, Study("4m", chunks: "0.001%"));
-        Assert.That(Check().Error, Does.Contain("; diverged execution nodes fell from 2 of 6 to 0 of 6 (")
+        Assert.That(Check().Error, Does.Contain("; diverged execution nodes fell from 3 of 6 to 0 of 6 (")
             .And.Not.Contain("window changed"));
 
         static string Study(string age, string chunks = "10%") =>
