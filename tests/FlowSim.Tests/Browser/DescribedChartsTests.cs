@@ -101,6 +101,7 @@ public sealed class DescribedChartsTests
             """,
         "upgrade" => Upgraded + """
                 nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }
+                pipeline: { workload: { rate: 0.5 } }
                 upgrade-study: { strategies: [hcu], rollout: { over: 1m }, halt-risk: by-critical-chunks }
             """,
         _ => OrderingTests.Text(SmallStudies.Orderings,

@@ -58,6 +58,7 @@ public sealed class FileOverviewTests
               - <<: *table
                 name: story
                 nodes: &few { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }
+                pipeline: { workload: { rate: 0.5 } }
                 upgrade-study:
                   strategies: [hcu]
                   max-version: exact
@@ -66,6 +67,7 @@ public sealed class FileOverviewTests
               - <<: *table
                 name: rates
                 nodes: *few
+                pipeline: { workload: { rate: 0.5 } }
                 seeds: 1..3
                 upgrade-study: { strategies: [hcu, rolling], change: { chunks-affected: 100% }, rollout: { over: 1m } }
             """);

@@ -164,6 +164,7 @@ public sealed class RunTabTests
                 question: When does sealing resume?
                 profile: mainnet-2026
                 nodes: { consensus: 4, collection: 1, execution: 3, verification: 4, access: 1 }
+                pipeline: { workload: { rate: 0.5 } }
                 seeds: [1]
                 upgrade-study:
                   strategies: [hcu]

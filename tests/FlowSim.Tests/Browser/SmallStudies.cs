@@ -41,6 +41,7 @@ public sealed class SmallStudies
     private const string Pipeline = Head + """
             profile: mainnet-2025
             nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }
+            pipeline: { workload: { rate: 0.5 }, switches: { ledger: service } }
             seeds: 1..3
 
         """;
@@ -123,6 +124,7 @@ public sealed class SmallStudies
                   rollout: { waves: [50%, rest], over: 1m, across: epoch-switchover }
             """,
         "rare" => Pipeline + """
+                processing: { load-state: 8s }
                 upgrade-study:
                   strategies: hcu
                   change: { chunks-affected: 100% }
@@ -136,6 +138,7 @@ public sealed class SmallStudies
         "fork" => Head + """
                 profile: mainnet-2026
                 nodes: { consensus: 30, collection: 1, execution: 7, verification: 12, access: 1 }
+                pipeline: { workload: { rate: 0.5 } }
                 seeds: [4]
                 upgrade-study:
                   strategies: [rolling]

@@ -155,6 +155,8 @@ internal sealed class GeneratedScenario
                 draw.One("execution", "2", "3"), "verification: 3, access: 1"),
             "pipeline: " + Map("clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service }",
                 switches.Maybe(50, "node-switches", List(Map("of: { share: 50% }", OwnSwitches())))),
+            // A restored node must get back within the run.
+            "processing: { load-state: 8s }",
             $"epoch: {{ views: {(hasShortEpochs ? "150" : "600")}, target-view-time: 800ms }}",
             "protocol:",
             $"  staking-views: {(hasShortEpochs ? "30" : "500")}",

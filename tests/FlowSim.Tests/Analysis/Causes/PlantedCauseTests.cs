@@ -228,7 +228,7 @@ public sealed class PlantedCauseTests
         ", members: [ { of: NODES, joins: 1 } ]")]
     public void A_divergence_has_its_cause_block_and_node(string mistake, string cause, string members = "")
     {
-        string keys = AtHeight60("like-execution", members);
+        string keys = "processing: { load-state: 8s }\n    " + AtHeight60("like-execution", members);
         Told told = new(keys + mistake, "execution-003");
         Chapter chapter = told.Story.Chapters.First(one => one.Text.Contains(" diverges "));
 

@@ -176,7 +176,8 @@ public sealed class SymptomCaseTests
     [TestCase("over: 4h", "1h", 3_600)]
     public void The_swap_of_an_hcu_is_a_planned_pause(string rollout, string delay, double seconds)
     {
-        ScenarioResult result = Result(Small, "upgrade-study: { strategies: [hcu], change: { chunks-affected: 0% }, "
+        ScenarioResult result = Result(Small, "pipeline: { workload: { rate: 0.5 } }",
+            "upgrade-study: { strategies: [hcu], verifiers: like-execution, change: { chunks-affected: 0% }, "
             + $"rollout: {{ waves: 1, {rollout} }}, operators: {{ swap-delay: {delay} }} }}");
         Assert.That(result.Samples[0].Symptoms, Is.Empty);
         Assert.That(Symptoms.PlannedPause(result.Samples[0].Runs[0]), Is.InRange(seconds, seconds + 60));

@@ -8,7 +8,10 @@ public sealed class CalculatedRiskTests
 {
     private const string Nodes = "nodes: { consensus: 3, collection: 1, execution: 5, verification: 3, access: 1 }";
     private const string Rollout = "rollout: { roles: execution-and-verification, over: 1m }";
-    private const string Outage = "restarts: { every: upgrade, for: 30s, of: { role: execution, count: 1 } }";
+    private const string Hcu = "strategies: hcu, verifiers: like-execution";
+
+    private const string Outage =
+        "restarts: { every: upgrade, for: 30s, of: { role: execution, count: 1 }, returns-with: new-image }";
 
     /// <summary>A system chunk every 0.8 s, and nearly a collection for each of 0.5 transactions.</summary>
     private const double ChunksPerSecond = 1.7;
@@ -16,7 +19,7 @@ public sealed class CalculatedRiskTests
     [TestCase("3m", 180), TestCase("2h", 7_200)]
     public void A_rejoin_has_the_risk_of_its_real_chunks(string offline, double seconds)
     {
-        ScenarioResult result = Run($"strategies: hcu, change: {{ chunks-affected: 0.01% }}, {Outage}"
+        ScenarioResult result = Run($"{Hcu}, change: {{ chunks-affected: 0.01% }}, {Outage}"
             .Replace("30s", offline));
         DivergenceArm arm = result.Divergence!.Arms[0];
         using StringWriter csv = new();
@@ -53,7 +56,7 @@ public sealed class CalculatedRiskTests
     [Test]
     public void Each_time_offline_has_one_mark_and_at_most_one_diverged_node()
     {
-        ScenarioResult result = Run($"strategies: hcu, {Outage}", "seeds: 1..2", "decides: [diverged-per-upgrade]",
+        ScenarioResult result = Run($"{Hcu}, {Outage}", "seeds: 1..2", "decides: [diverged-per-upgrade]",
             "sweep: { offline-for: [30s, 40s, 50s] }");
         IReadOnlyList<DivergenceArm> arms = result.Divergence!.Arms;
 

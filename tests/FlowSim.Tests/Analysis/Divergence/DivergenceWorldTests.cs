@@ -148,11 +148,15 @@ internal sealed class DivergenceWorldTests
         return observer;
     }
 
-    /// <summary>Restarted execution nodes have their state at once.</summary>
+    /// <summary>Restarted and restored execution nodes have their state at once.</summary>
     internal static RunSpec Spec(UpgradeSpec upgrade) => FiveRoles.Spec with
     {
         Upgrade = upgrade,
-        Processing = FiveRoles.Spec.Processing with { ReachLedger = Quantiles.Constant(0) },
+        Processing = FiveRoles.Spec.Processing with
+        {
+            ReachLedger = Quantiles.Constant(0),
+            LoadState = Quantiles.Constant(0),
+        },
         Pipeline = FiveRoles.Spec.Pipeline! with
         {
             Execution = ExecutionSpec.FlowGo with { Ledger = LedgerPlace.Service },

@@ -15,13 +15,16 @@ public sealed class ExposureTests
             question: How often do nodes diverge?
             profile: mainnet-2026
             nodes: { consensus: 3, collection: 1, execution: 7, verification: 3, access: 1 }
+            pipeline: { workload: { rate: 0.5 } }
             seeds: 1..4
 
         """;
 
     private const string Restores = Network + """
+            processing: { load-state: 8s }
             upgrade-study:
               strategies: [hcu]
+              verifiers: like-execution
               change: { chunks-affected: 2% }
               rollout: { over: 1m, roles: execution-and-verification }
               restores: { every: 5m, backup-age: 90s }
@@ -141,6 +144,7 @@ public sealed class ExposureTests
     {
         // Every restore returns to the same state, and no node diverges.
         Answered answer = Answered.Of(Network + """
+                processing: { load-state: 8s }
                 upgrade-study:
                   strategies: [hcu]
                   change: { chunks-affected: 0.0001% }
@@ -173,9 +177,18 @@ public sealed class ExposureTests
     [Test, Long]
     public void A_window_that_closes_while_restores_are_exposed_is_named()
     {
-        var answer = Answered.Of(Restores.But(("90s", "30m"), ("execution: 7", "execution: 4")), "--seeds", "2");
+        var answer = Answered.Of(Restores.But(("execution: 7", "execution: 4")) + "      observe: 30s\n",
+            "--seeds", "2");
         Assert.That(answer.Text, Does.Contain("a longer 'divergence-window' counts them"));
         Assert.That(answer.Table.Caption, Does.Contain("observed for "));
+    }
+
+    [Test, Long]
+    public void No_longer_window_is_advised_for_backups_that_are_older_than_the_runs()
+    {
+        string text = Restores.But(("every: 5m, backup-age: 90s", "every: 30m, backup-age: 1d"), ("0.5 }", "0 }"));
+        Assert.That(Answered.Of(text, "--seeds", "1").Text,
+            Does.Contain("The backups are older than the runs").And.Not.Contain("a longer 'divergence-window'"));
     }
 
     [Test, Long]
@@ -219,7 +232,8 @@ public sealed class ExposureTests
                   strategies: [hcu]
                   change: { chunks-affected: 5% }
                   rollout: { over: 1m, roles: execution-and-verification }
-                  restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 } }
+                  verifiers: like-execution
+                  restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 }, returns-with: new-image }
             """, "--seeds", "2");
         Assert.That(answer.Result.Answer, Does.Match("diverged in 0 of 2 runs at time offline 2s and in 2 of 2 at 1m"));
     }

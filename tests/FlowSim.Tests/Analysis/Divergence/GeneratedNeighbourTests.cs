@@ -14,6 +14,8 @@ internal sealed class GeneratedNeighbourTests
 
     private static readonly string? Asked = Environment.GetEnvironmentVariable("FLOWSIM_NEIGHBOURS");
 
+    private const string Hcu = "strategies: hcu, verifiers: like-execution, ";
+
     private static readonly string[] Kinds = ["outage", "restores", "joiners", "rollout"];
 
     private static IEnumerable<int> Simulated =>
@@ -89,9 +91,9 @@ internal sealed class GeneratedNeighbourTests
     public void A_returning_node_is_followed_beyond_the_window(string share, CaseOutcome outcome)
     {
         DivergenceResult result = Answered.Of(SomeStudy.Text(
-            $"strategies: hcu, change: {{ chunks-affected: {share} }}, observe: 5s, rollout: {{ roles: "
+            Hcu + $"change: {{ chunks-affected: {share} }}, observe: 5s, rollout: {{ roles: "
                 + "execution-and-verification }, "
-                + "restarts: { every: upgrade, for: 5m, of: { role: execution, count: 1 } }",
+                + "restarts: { every: upgrade, for: 5m, of: { role: execution, count: 1 }, returns-with: new-image }",
             Nodes)).Result.Divergence!;
         WindowedCase back = result.Arms[0].Cases.Single(one => RateMetrics.Rejoin.Counts(one.Case));
 
@@ -122,8 +124,8 @@ internal sealed class GeneratedNeighbourTests
         string cause = (number % 4) switch
         {
             0 => "strategies: rolling, change: { chunks-affected: 0.2% }",
-            1 => "strategies: hcu, change: { chunks-affected: 2% }, restores: { every: 5m, backup-age: 90s }",
-            2 => "strategies: hcu, change: { chunks-affected: 0.2% }, joiners: { before: 6m, on-old-image: 0% }",
+            1 => Hcu + "change: { chunks-affected: 2% }, restores: { every: 5m, backup-age: 90s }",
+            2 => Hcu + "change: { chunks-affected: 0.2% }, joiners: { before: 6m, on-old-image: 0% }",
             _ => "strategies: rolling, change: { chunks-affected: 0.3% }, "
                 + "restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 } }",
         };
@@ -131,6 +133,7 @@ internal sealed class GeneratedNeighbourTests
         string study = Invariant($"{cause}, rollout: {{ over: 1m, roles: {roles} }}, observe: {draw.Next(90, 150)}s");
         string other = neighbour is null ? "" : $", {{ name: other, upgrade-study: {{ {Keys(neighbour, draw)} }} }}";
         return SomeStudy.Text(study, Nodes, Invariant($"seeds: {100 * number + 1}..{100 * number + seeds}"),
+            "processing: { load-state: 8s }",
             $"sets: [ {{ name: mine, upgrade-study: {{ rollout: {{ over: 1m }} }} }}{other} ]");
     }
 

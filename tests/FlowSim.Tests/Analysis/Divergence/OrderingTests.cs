@@ -83,7 +83,7 @@ public sealed class OrderingTests
     {
         string[] options =
         [
-            "all", "{ knowledge: memory-only }", "{ verifiers: by-operator }", "all, max-version: true",
+            "all", "{ knowledge: memory-only }", "{ verifiers: like-execution }", "all, max-version: true",
             "all, change: { difference: events }",
         ];
         Assert.That(options.Select(option =>

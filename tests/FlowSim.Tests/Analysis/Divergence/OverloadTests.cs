@@ -14,6 +14,7 @@ public sealed class OverloadTests
             question: Does the release keep up?
             profile: mainnet-2026
             nodes: { consensus: 4, collection: 1, execution: 2, verification: 3, access: 1 }
+            pipeline: { workload: { rate: 0.5 } }
             seeds: 1
             upgrade-study: { strategies: [hcu], change: { chunks-affected: 0%, processing: { execute-block: 1s } } }
           - name: grid
@@ -40,7 +41,7 @@ public sealed class OverloadTests
         string output = tiny.AsTyped("run").Output;
         Assert.That(Regex.Count(output, @"\[overload\]$", RegexOptions.Multiline), Is.EqualTo(2));
         string[] summary = tiny.Run().Output.Split("\nSummary\n")[1].Split('\n');
-        Assert.That(summary[0], Does.Match("^slower +unsealed-transactions; overload; nodes-behind; verifiers-stop; "));
+        Assert.That(summary[0], Does.Match("^slower +unsealed-transactions; overload; nodes-behind; "));
         Assert.That(summary[1], Does.Match("^grid +overload; "));
     }
 }

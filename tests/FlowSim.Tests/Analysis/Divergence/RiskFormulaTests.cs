@@ -31,10 +31,13 @@ public sealed class RiskFormulaTests
                 question: Do exposed starts follow the formula?
                 profile: mainnet-2026
                 nodes: { consensus: 3, collection: 1, execution: 12, verification: 3, access: 1 }
+                pipeline: { workload: { rate: 0.5 } }
+                processing: { load-state: 8s }
                 seeds: 1..{{Seeds}}
                 sweep: { chunks-affected: [{{shares}}] }
                 upgrade-study:
                   strategies: [hcu]
+                  verifiers: like-execution
                   time-compression: {{factor.ToString(CultureInfo.InvariantCulture)}}
                   rollout: { over: {{over}}, roles: execution-and-verification }
                   restores: { every: {{every}}, backup-age: {{ages}} }

@@ -117,7 +117,8 @@ public sealed class SetUpIndependenceTests
     {
         Random draw = new(number);
         string change = number % 2 == 0
-            ? Invariant($"strategies: [hcu], change: {{ chunks-affected: {draw.Next(2, 6)}% }}")
+            ? "strategies: [hcu], verifiers: like-execution, "
+                + Invariant($"change: {{ chunks-affected: {draw.Next(2, 6)}% }}")
             : "strategies: [protocol-version], change: { chunks-affected: 0%, bug: "
                 + Invariant($"{{ chunks-affected: 1%, when: cold, memory: {draw.Next(5, 15)} }} }}");
         const string Slower = "{ name: slower, upgrade-study: { rollout: { over: 6m } } }";
@@ -131,6 +132,8 @@ public sealed class SetUpIndependenceTests
                 question: What should not matter?
                 profile: mainnet-2026
                 nodes: { consensus: 3, collection: 1, execution: 8, verification: 3, access: 1 }
+                pipeline: { workload: { rate: 0.5 } }
+                processing: { load-state: 8s }
                 seeds: {{many}}
                 upgrade-study: { {{change}}, rollout: { over: 90s },
                   restores: { every: {{Invariant($"{draw.Next(5, 8)}m, backup-age: {draw.Next(90, 105)}s")}} } }

@@ -51,7 +51,8 @@ public sealed class StructuralZeroTests
         [Values("hcu", "protocol-version", "rolling", "compiled-height")] string strategy, [Values] bool isStaged)
     {
         string text = SomeStudy.Text($"strategies: {strategy}, change: {{ chunks-affected: 100% }}{Restores}, "
-            + "restarts: { every: 3m }, rollout: { over: 90s, never: 20%" + (isStaged ? ", staged: 1m }" : " }"));
+            + "restarts: { every: 3m }, rollout: { over: 90s, never: 20%" + (isStaged ? ", staged: 1m }" : " }"),
+            "processing: { load-state: 8s }");
         RunSpec plan = Plan.Of(ScenarioFile.Of("s.yaml", text))[0].Spec;
         DivergenceCase[] cases = [.. UpgradeTexts.Simulated(text).Runs[0].Divergence!.Cases];
         Assert.That(cases.Where(one => one.Kind == CaseKind.Restart), Is.Not.Empty);

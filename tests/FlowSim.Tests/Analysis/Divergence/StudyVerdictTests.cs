@@ -15,9 +15,12 @@ public sealed class StudyVerdictTests
             question: How often do restored execution nodes diverge?
             profile: mainnet-2026
             nodes: { consensus: 4, collection: 1, execution: 6, verification: 3, access: 1 }
+            pipeline: { workload: { rate: 0.5 } }
+            processing: { load-state: 8s }
             seeds: 1..10
             upgrade-study:
               strategies: [hcu, protocol-version]
+              verifiers: like-execution
               change: { chunks-affected: 10% }
               rollout: { waves: 2, over: 2m }
               restores: { every: 10m, backup-age: 4m }

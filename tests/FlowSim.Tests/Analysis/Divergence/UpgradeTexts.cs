@@ -13,6 +13,7 @@ internal static class UpgradeTexts
             profile: mainnet-2025
             nodes: { consensus: 4, collection: 3, execution: 4, verification: 3, access: 1 }
             pipeline: { clusters: 1, workload: { rate: 0.1 }, switches: { ledger: service } }
+            processing: { load-state: 8s }
             epoch: { views: 4000, target-view-time: 800ms }
             protocol:
               staking-views: 3900
@@ -44,6 +45,7 @@ internal static class UpgradeTexts
             profile: mainnet-2025
             nodes: { consensus: 10, collection: 6, execution: 8, verification: 12, access: 4 }
             pipeline: { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
+            processing: { load-state: 8s }
             epoch: { views: 400, target-view-time: 800ms }
             protocol:
               staking-views: 150

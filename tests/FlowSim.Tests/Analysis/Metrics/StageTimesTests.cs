@@ -47,6 +47,7 @@ public sealed class StageTimesTests
                 profile: mainnet-2026
                 nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 2 }
                 seeds: [1]
+                pipeline: { workload: { rate: 0.5 } }
                 upgrade-study: { strategies: [hcu], rollout: { over: 1d }, restarts: { every: 2d } }
             """);
         var watch = new Watch(run.Spec, singles: 20);

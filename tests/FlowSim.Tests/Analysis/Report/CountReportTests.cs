@@ -81,6 +81,7 @@ public sealed class CountReportTests
                   mistakes:
                     - { act: restore-backup, of: { nodes: [execution-003] }, at: 110s, backup: 40s, image: new }
                   operators: { downtime: 10s, swap-delay: { lognormal: { median: 20s, sigma: 0.6 } } }
+                processing: { load-state: 8s }
                 seeds: 1..2
                 duration: { time: {{seconds}}s }
             """, out string output);

@@ -126,6 +126,7 @@ internal sealed class TroubledScenario
     private string?[] Study(string strategies, string change, string rollout, params string?[] more) =>
     [
         network.Nodes, draw.Seeds(strategies.Contains(',') ? 1 : draw.Pick(1, 2)),
+        "pipeline: { workload: { rate: 0.5 } }",
         "upgrade-study: " + Map([
             $"strategies: [{strategies}]", $"change: {{ {change} }}", $"rollout: {{ waves: 1, {rollout} }}",
             $"operators: {{ downtime: {Text(Waits.Downtime)}s, swap-delay: {Text(Waits.SwapDelay)}s }}", .. more]),

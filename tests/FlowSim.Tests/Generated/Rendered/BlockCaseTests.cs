@@ -11,7 +11,10 @@ public sealed class BlockCaseTests
 {
     private const string Network = "nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }";
     private const string Idle = "pipeline: { workload: { rate: 0 } }", OneWave = "rollout: { waves: 1, over: 1m }";
-    private const string Outage = "restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 } }";
+
+    private const string Outage = "verifiers: like-execution, "
+        + "restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 }, returns-with: new-image }";
+
     private const string Fast = "{ name: fast, target-view-time: 600ms, cruise-ctl-max-view-duration: 710ms }";
 
     /// <summary>The changed chunks of each set, in percent. The mildest and the worst set that diverge come last.

@@ -7,7 +7,8 @@ namespace FlowSim.Tests.Generated;
 [Long]
 public sealed class EditedTourTests
 {
-    private const string Outage = "restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 } }";
+    private const string Outage =
+        "restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 }, returns-with: new-image }";
 
     [TestCase("1m", false), TestCase("5m", true)]
     public void A_set_is_best_and_on_time_only_if_the_runs_outlast_its_recovery(string duration, bool hasRecovered)
@@ -86,7 +87,8 @@ public sealed class EditedTourTests
     [
         "nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }", "seeds: 1..3",
         "pipeline: { workload: { rate: 0 } }", $"decides: [{metric}]", $"sets: {sets}",
-        "upgrade-study: { strategies: [hcu], change: { chunks-affected: 5% }, rollout: { waves: 1, over: 1m } }",
+        "upgrade-study: { strategies: [hcu], verifiers: like-execution, change: { chunks-affected: 5% }, "
+            + "rollout: { waves: 1, over: 1m } }",
     ]));
 
     private static string[] Schedules(Answered answer) =>

@@ -57,7 +57,8 @@ public sealed class FigureCaseTests
         var figures = Draw("run", Network, Idle, "seeds: 1..2",
             "decides: [diverged-per-rejoin, diverged-per-node-upgrade, halted]",
             "upgrade-study: { strategies: [hcu, protocol-version], change: { chunks-affected: 30% }, "
-                + "rollout: { over: 1m }, restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 } } }");
+                + "rollout: { over: 1m }, verifiers: like-execution, restarts: { every: upgrade, for: 1m, "
+                + "of: { role: execution, count: 1 }, returns-with: new-image } }");
 
         Assert.That(figures["divergence"].Figure.Text,
             Does.Match(@"per rejoin \(%\).* 2/2 ").And.Not.Contain("(of 3)"));

@@ -12,7 +12,7 @@ public sealed class HaltCountTests
         "nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }", "seeds: 1..4",
         "pipeline: { workload: { rate: 0 } }", "duration: 480s",
         "upgrade-study: { strategies: [hcu, rolling], change: { chunks-affected: 5% }, observe: 90s, "
-            + "rollout: { waves: 1, over: 1m } }",
+            + "rollout: { waves: 1, over: 1m }, verifiers: like-execution }",
         "faults: [{ crash: { role: consensus, count: 2 }, during: 390s.. }]",
     ])));
 

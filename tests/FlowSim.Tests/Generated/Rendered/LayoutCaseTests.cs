@@ -12,8 +12,8 @@ public sealed class LayoutCaseTests
     private const string Epoch = "epoch: { views: 10000, target-view-time: 800ms }";
     private const string Idle = "pipeline: { workload: { rate: 0 } }";
 
-    private const string Rejoin =
-        "rollout: { waves: 1, over: 1m }, restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 } }";
+    private const string Rejoin = "rollout: { waves: 1, over: 1m }, verifiers: like-execution, "
+        + "restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 }, returns-with: new-image }";
 
     /// <summary>Every set stalls. Only rolling halts, and only under hcu does the rejoining node diverge.</summary>
     private static readonly Lazy<Answered> Rejoins = new(() => Run(Network, Idle, "seeds: 1..3",

@@ -37,10 +37,10 @@ public sealed class ReadoutCaseTests
     private static Answered Rejoin(string share, int seeds) => Run(Network, $"seeds: 1..{Choices.Text(seeds)}",
         "pipeline: { workload: { rate: 0 } }", "decides: [halted, diverged-per-rejoin]",
         $"upgrade-study: {{ strategies: [hcu], change: {{ chunks-affected: {share} }}, "
-            + "rollout: { waves: 1, over: 1m } }",
+            + "rollout: { waves: 1, over: 1m }, drain: { window: 10s } }",
         "sets: [{ name: catch-up-first, "
             + $"upgrade-study: {{ restarts: {{ {Outage}, returns-with: image-on-disk }} }} }}, "
-            + $"{{ name: upgrade-first, upgrade-study: {{ restarts: {{ {Outage} }} }} }}]");
+            + $"{{ name: upgrade-first, upgrade-study: {{ restarts: {{ {Outage}, returns-with: new-image }} }} }}]");
 
     private static Answered Run(params string[] keys) => Answered.Of(AnyStudy.FileOf(keys));
 }

@@ -10,6 +10,7 @@ public sealed class StaleFilesTests
             question: Does this release need a coordinated upgrade?
             profile: mainnet-2026
             nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }
+            pipeline: { workload: { rate: 0.5 } }
             seeds: [1]
             upgrade-study: { strategies: [rolling], change: { chunks-affected: 5% }, rollout: { over: 1m } }
         """;

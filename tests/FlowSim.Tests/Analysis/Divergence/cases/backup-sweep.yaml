@@ -4,6 +4,7 @@ scenarios:
     question: Do older backups make more nodes diverge?
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 1, execution: 5, verification: 3, access: 2 }
+    processing: { load-state: 8s }
     pipeline: { workload: { rate: 1.6 } }
     seeds: 1..6
     sweep: { backup-age: [30s, 4m] }

@@ -5,6 +5,7 @@ scenarios:
     question: How often does a rare restore halt sealing?
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 1, execution: 2, verification: 3, access: 1 }
+    processing: { load-state: 8s }
     pipeline: { workload: { rate: 0 } }
     seeds: 1..5
     upgrade-study:

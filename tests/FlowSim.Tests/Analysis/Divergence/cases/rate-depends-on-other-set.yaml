@@ -6,6 +6,8 @@ scenarios:
     question: How often do nodes diverge under stress?
     profile: mainnet-2026
     nodes: { consensus: 8, collection: 2, access: 2 }
+    pipeline: { workload: { rate: 0.5 } }
+    processing: { load-state: 8s }
     seeds: 1..15
     upgrade-study:
       strategies: [hcu]

@@ -6,6 +6,8 @@ scenarios:
     question: The tutorial's step 6
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 1, execution: 5, verification: 3, access: 1 }
+    pipeline: { workload: { rate: 0.5 } }
+    processing: { load-state: 8s }
     seeds: 1..30
     upgrade-study:
       strategies: [hcu]

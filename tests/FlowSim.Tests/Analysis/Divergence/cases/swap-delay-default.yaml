@@ -5,6 +5,8 @@ scenarios:
     question: Do older backups make more nodes diverge?
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 1, execution: 5, verification: 3, access: 2 }
+    pipeline: { workload: { rate: 0.5 } }
+    processing: { load-state: 8s }
     seeds: 1..30
     upgrade-study:
       strategies: [hcu]

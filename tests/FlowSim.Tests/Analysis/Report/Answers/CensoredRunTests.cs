@@ -45,6 +45,7 @@ public sealed class CensoredRunTests
                 question: Does a longer timeout delay seals?
                 profile: mainnet-2026
                 nodes: { consensus: 4, collection: 1, execution: 2, verification: 3, access: 1 }
+                pipeline: { workload: { rate: 0.5 } }
                 seeds: [{{seed}}]
                 faults: [{ crash: { role: collection, count: 1 }, during: 30s.. }]
                 decides: [tx-seal-p99]

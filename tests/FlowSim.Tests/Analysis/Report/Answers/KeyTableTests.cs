@@ -26,6 +26,7 @@ public sealed class KeyTableTests
             question: Who diverges?
             profile: mainnet-2026
             nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }
+            pipeline: { workload: { rate: 0.5 } }
             seeds: 1..2
 
         """;
@@ -67,7 +68,7 @@ public sealed class KeyTableTests
     {
         using Tiny tiny = new(Upgrade + """
                 upgrade-study: { strategies: [hcu], rollout: { over: 1m }, change: { chunks-affected: 0% },
-                                 restarts: { every: 3m } }
+                                 verifiers: like-execution, restarts: { every: 3m } }
                 conditions: [ { name: big, upgrade-study: { change: { chunks-affected: 100% } } } ]
                 sweep: { staged: [0s, 2m] }
             """);
@@ -109,7 +110,7 @@ public sealed class KeyTableTests
     {
         using Tiny tiny = new(Upgrade + """
                 upgrade-study: { strategies: [hcu], rollout: { over: 1m }, change: { chunks-affected: 100% },
-                                 recovery: { diagnosis: 1m } }
+                                 verifiers: like-execution, recovery: { diagnosis: 1m } }
                 decides: [sealing-lost]
                 conditions: [ { name: early, chance: 5%, upgrade-study: { early: { execution: 1, before: 30s } } } ]
                 sets: [ { name: a }, { name: b, upgrade-study: { max-version: exact } } ]

@@ -10,13 +10,14 @@ public sealed class OperatorWorkTests
             question: Which procedure needs less work from operators?
             profile: mainnet-2026
             nodes: { consensus: 4, collection: 1, execution: 5, access: 1 }
+            pipeline: { workload: { rate: 0.5 } }
             seeds: 1..3
             upgrade-study:
               strategies: [hcu]
               change: { chunks-affected: 3% }
               recovery: { diagnosis: 2m }
             sets:
-              - { name: by-hand, upgrade-study: { verifiers: by-operator } }
+              - { name: by-hand, upgrade-study: { verifier-restarts: { before: 5m, after: 5m } } }
               - { name: stop-themselves, upgrade-study: { verifiers: like-execution } }
         """;
 

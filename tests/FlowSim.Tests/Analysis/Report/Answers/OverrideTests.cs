@@ -7,6 +7,7 @@ public sealed class OverrideTests
 {
     private const string Code = "override-cancelled", Reversed = "overrides-sets: true, ";
     private const string Prompt = "verifier-restarts: { before: 0s, after: 10s }";
+    private const string QuickRestores = "processing: { load-state: 8s }";
     private const string Late = "upgrade-study: { verifier-restarts: { before: 0s, after: 5m } }";
 
     private const string Assumed = "assumed: [ { name: disk, because: b, instead: [ "
@@ -53,6 +54,7 @@ public sealed class OverrideTests
             question: q
             profile: mainnet-2026
             nodes: { consensus: 4, collection: 1, execution: 3, verification: 4, access: 1 }
+            pipeline: { workload: { rate: 0.5 } }
             seeds: 1..2
             upgrade-study:
               strategies: [hcu]
@@ -203,14 +205,14 @@ public sealed class OverrideTests
     [TestCase("change: { chunks-affected: 100% }", "chunks-affected", "x0.1 x10", "30% 100%")]
     [TestCase("rollout: { staged: 0s }", "staging", "all-60s", "1m 1m")]
     [TestCase("restores: {}", "restore-rate", "x10 x0.1", "none 10h")]
-    [TestCase("restores: { backup-age: 1m..2m }", "backup-age", "x0.1 x5", "none 5m..10m")]
+    [TestCase("restores: { backup-age: 6m..12m }", "backup-age", "x0.1 x5", "none 30m..1h")]
     [TestCase("rollout: { staged: 1m }", "staging", "x0 x10", "0s 10m")]
     [TestCase("verifier-restarts: { before: 2s }", "verifier-restarts", "x0.33 x3",
         "before: 0s, after: 30s after: 30s, before: 6s")]
     public void Sensitivity_scales_every_set_by_one_factor(string set, string name, string levels, string last)
     {
         var file = ScenarioFile.Of("s.yaml",
-            Study($"sets: [ {{ name: a }}, {{ name: b, upgrade-study: {{ {set} }} }} ]"));
+            Study(QuickRestores, $"sets: [ {{ name: a }}, {{ name: b, upgrade-study: {{ {set} }} }} ]"));
         StudySource source = file.Scenarios[0].StudySource!;
         IReadOnlyList<OtherWorld> variants = StudyInputs.Of(source.Text, source.Profile, file.Files)
             .Single(one => name == one.Name.Text).Instead;
@@ -223,7 +225,7 @@ public sealed class OverrideTests
 
     [Test]
     public void A_variant_that_one_set_rules_out_says_so() => Assert.That(
-        () => ScenarioFile.Of("s.yaml", Study("challenge: [restore-rate=x10]", "sets:",
+        () => ScenarioFile.Of("s.yaml", Study(QuickRestores, "challenge: [restore-rate=x10]", "sets:",
             "- { name: a, upgrade-study: { restores: {} } }",
             "- { name: b, upgrade-study: { restores: { every: 1m } } }")),
         Throws.TypeOf<ScenarioException>().With.Message.Contains("in set 'b', the restore rate is at its limit"));

@@ -22,9 +22,6 @@ public sealed class PlanCaveatTests
     [TestCase("strategies: hcu, change: { bug: { chunks-affected: 0.01% } }", "seeds: [1]", "few-affected-chunks")]
     [TestCase("strategies: hcu, restarts: { returns-with: image-on-disk }", "seeds: [1]", "time-offline")]
     [TestCase("strategies: hcu", "divergence-window: 0s..100s", "short-window")]
-    [TestCase("strategies: hcu, restores: { every: 5m, backup-age: 30m }", "seeds: [1]", "old-backups")]
-    [TestCase("strategies: rolling, change: { chunks-affected: 0% }, rollout: { roles: [execution], "
-        + "waves: one-by-one }", "pipeline: { switches: { ledger: in-process } }", "loading-counts-as-back")]
     [TestCase("strategies: hcu", "expect: [ { metric: halted, max: 20 } ]", "cannot-fail")]
     public void Each_has_its_cause(string study, string key, string? cause) => Assert.That(
         PlanCaveats.Of([SomeStudy.Runs(study, key)]).Select(one => one.Cause).SingleOrDefault(), Is.EqualTo(cause));

@@ -47,6 +47,7 @@ internal sealed class RandomStudy
     private static string[] Upgrade(int trouble) =>
     [
         "profile: mainnet-2025", "nodes: { consensus: 4, collection: 2, execution: 4, verification: 3, access: 1 }",
+        "pipeline: { workload: { rate: 0.5 }, switches: { ledger: service } }",
         "upgrade-study:", $"  strategies: [{(trouble % 2 == 0 ? "hcu" : "protocol-version, rolling")}]",
         $"  change: {{ chunks-affected: {(trouble < 2 ? "100%" : "1%")} }}",
             "  rollout: { waves: [50%, rest], over: 1m }",

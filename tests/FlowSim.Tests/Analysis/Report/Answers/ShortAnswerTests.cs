@@ -16,6 +16,7 @@ public sealed class ShortAnswerTests
             question: Who diverges?
             profile: mainnet-2026
             nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }
+            pipeline: { workload: { rate: 0.5 } }
             seeds: 1..3
             upgrade-study:
               strategies: [protocol-version, rolling]

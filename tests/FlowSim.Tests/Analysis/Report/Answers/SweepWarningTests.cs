@@ -1,3 +1,4 @@
+using FlowSim.Tests.Divergence;
 using FlowSim.Tests.Exporting;
 using FlowSim.Tests.Scenarios;
 
@@ -7,7 +8,7 @@ namespace FlowSim.Tests.Answers;
 public sealed class SweepWarningTests
 {
     [Test, Long]
-    public void Problems_counts_each_set_and_names_the_factor_and_a_story_keeps_restores_apart()
+    public void Problems_counts_each_set_and_names_the_factor()
     {
         using Tiny tiny = new("""
             format: 2
@@ -18,6 +19,7 @@ public sealed class SweepWarningTests
                 nodes: { consensus: 4, collection: 1, execution: 5, verification: 3, access: 1 }
                 network: { broadcast: direct }
                 pipeline: { workload: { rate: 0.1 } }
+                processing: { load-state: 8s }
                 seeds: 1..2
                 sweep: { backup-age: [1s, 3m, 4m, 6m, 10m] }
                 decides: [diverged-per-rejoin]
@@ -35,15 +37,15 @@ public sealed class SweepWarningTests
             .Where(run => run.Number("symptom-crash-loop") > 0).CountBy(run => run["set"])
             .Select(set => FormattableString.Invariant($"backup-age={set.Key}: {set.Value}"));
         Assert.That(tiny.PartsShown().AffectedBy("crash-loop"), Is.EqualTo(crashed).And.Length.GreaterThan(1));
+    }
 
-        // Seed 1 restores two execution nodes in the same second, and a third over two minutes later.
-        CsvRow[] cases = [.. CsvRow.Read(tiny.Derived, "divergence-cases.csv").Where(one => one.Has("set", "10m")
-            && one.Has("seed", "1") && one.Has("role", "execution") && one.Has("outcome", "diverged"))];
-        double first = cases.Min(one => one.Number("began-at [s]"));
-        Assert.That(cases.Select(one => one["first-wrong-height"]), Has.All.EqualTo(cases[0]["first-wrong-height"]));
-        Assert.That(cases.Select(one => one.Number("began-at [s]") > first + 60),
-            Is.EquivalentTo([false, false, true]));
-        string story = tiny.Call("explain", "--set", "10m", "--seed", "1").Output;
+    [Test]
+    public void A_story_keeps_apart_restores_that_diverge_at_the_same_block()
+    {
+        const string Restore = "{ act: restore-backup, of: { nodes: [execution-003] }, at: 110s, backup: 40s, ";
+        using Tiny tiny = new(UpgradeTexts.Restored.But(("execution: 4", "execution: 6"), ("1..2", "[1]"),
+            (Restore, Restore.But(("003", "001, execution-002")) + "image: new }, " + Restore.But(("110s", "190s")))));
+        string story = tiny.Call("explain").Output;
         Assert.That(string.Join(' ', story.Split('\n').Select(Trimmed)),
             Does.Match(@"execution-\d+ and -\d+ diverge at block \d+, after a restore[^.]*\(1 more later\)"));
 

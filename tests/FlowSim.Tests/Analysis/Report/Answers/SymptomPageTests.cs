@@ -72,6 +72,7 @@ public sealed class SymptomPageTests
                 question: Is it safe?
                 profile: mainnet-2025
                 nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }
+                pipeline: { workload: { rate: 0.5 }, switches: { ledger: service } }
                 seeds: [1]
                 upgrade-study: { strategies: {{strategies}}, rollout: { over: 1m } }
             """).Scenarios.Single();

@@ -12,6 +12,7 @@ public sealed class TopicPairTests
             question: What does the release do?
             profile: mainnet-2026
             nodes: { consensus: 4, collection: 3, execution: 3, verification: 3, access: 1 }
+            pipeline: { workload: { rate: 0.5 } }
             seeds: 1..2
 
         """;

@@ -30,7 +30,7 @@ public sealed class TourAnswerTests
     public void A_successful_upgrade_says_what_it_achieved(string rollout, string achieved) => Assert.That(
         Printed(SomeStudy.Text($"strategies: hcu, rollout: {{ {rollout} }}")),
         Does.Contain(achieved).And.Contain("One seed shows what can happen")
-            .And.Contain("0.5 requests per second, a study's default; the profile has 5."));
+            .And.Contain("Verification nodes restart within 20 s after the height."));
 
     [Test]
     public void Nodes_that_end_on_different_images_have_not_all_switched() => Assert.That(Printed($$"""

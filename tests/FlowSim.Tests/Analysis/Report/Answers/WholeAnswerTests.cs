@@ -44,9 +44,9 @@ public sealed class WholeAnswerTests
     public void A_set_without_exposed_starts_is_not_called_censored()
     {
         AnswerParts parts = PartsOf(AllRoles, "seeds: 1..5, decides: [diverged-per-exposed-start]",
-            "upgrade-study: { strategies: [hcu], rollout: { over: 1m }, "
+            "upgrade-study: { strategies: [hcu], verifiers: like-execution, rollout: { over: 1m }, "
             + "restarts: { every: upgrade, for: 30s, of: { role: execution, count: 1 } } }",
-            "sets: [{ name: safe, returns-with: image-on-disk }, { name: risky }]");
+            "sets: [{ name: safe }, { name: risky, returns-with: new-image }]");
         Assert.That(parts.Answer, Has.One.Contains("safe has no start").And.None.Contains("ended first"));
         Assert.That(parts.Results!.Blocks.SelectMany(block => block.Rows).Select(row => row.Verdict),
             Has.None.EqualTo("censored"));

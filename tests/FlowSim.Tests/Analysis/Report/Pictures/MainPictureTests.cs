@@ -98,7 +98,7 @@ public sealed class MainPictureTests
     public void A_run_that_diverged_outside_the_window_has_no_clean_square()
     {
         using Tiny tiny = Run(Upgrade("1..4", "chunks-affected: 5%", "  restores: { every: 4m, backup-age: 30s..90s }")
-            .Replace("seeds:", "pipeline: { workload: { rate: 0.5 } }\n    seeds:"));
+            .Replace("seeds:", "processing: { load-state: 8s }\n    seeds:"));
         string[] diverged = [.. Rows(tiny, "divergence-cases.csv").Where(row => row["diverged-at [s]"] is not "")
             .Select(row => $"seed {row["seed"]}").Distinct()];
         ILookup<string?, string?> squares = PictureOf(tiny).All("groups").Single().All("rows").Single().All("squares")

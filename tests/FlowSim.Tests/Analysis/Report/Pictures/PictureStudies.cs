@@ -38,9 +38,11 @@ public sealed class PictureStudies
     /// <summary>An upgrade of a small network.</summary>
     public static string Upgrade(string seeds, string change, string more) => Head + $$"""
             nodes: { consensus: 4, collection: 1, execution: 5, verification: 3, access: 1 }
+            pipeline: { workload: { rate: 0.5 } }
             seeds: {{seeds}}
             upgrade-study:
               strategies: [hcu]
+              verifiers: like-execution
               change: { {{change}} }
               rollout: { over: 1m }
               observe: 60s

@@ -156,7 +156,7 @@ public sealed class StoryCaseTests
     {
         Told told = new("8 1 7 4 2", "upgrade-study: { strategies: [hcu], change: { chunks-affected: 5% }, "
             + $"rollout: {{ waves: [25%, 25%, 25%, rest], over: 2m, across: epoch-switchover }}, {procedure}, "
-            + "restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 } } }");
+            + "restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 }, returns-with: new-image } }");
         var rows = told.Story.MainEvents.ToLookup(one => one.Series?.Plural);
         DivergenceCase rejoin = told.Run.Divergence!.Cases.Single(one => one.Divergence is not null);
         Chapter outage = rows["injected faults"].Single();

@@ -4,6 +4,7 @@ scenarios:
     question: Is it safe if operators restart whenever they like, and take 10 min?
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }
+    pipeline: { workload: { rate: 0.5 } }
     seeds: 1..2
     upgrade-study:
       strategies: [protocol-version]

@@ -4,6 +4,7 @@ scenarios:
     question: Is a release safe that crashes a minute after each start?
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }
+    pipeline: { workload: { rate: 0.5 } }
     seeds: 1..2
     expect: [ { metric: symptoms, max: 0 } ]
     upgrade-study:

@@ -2,6 +2,7 @@ format: 2
 x-network: &network
   profile: mainnet-2026
   nodes: { consensus: 4, collection: 4, execution: 3, verification: 4, access: 1 }
+  pipeline: { workload: { rate: 0.5 } }
   seeds: [1]
   faults: [ { crash: { role: collection, count: 2 }, during: 250s.. } ]
 scenarios:

@@ -4,6 +4,7 @@ scenarios:
     question: Does the upgrade halt?
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 1, execution: 2, verification: 3, access: 1 }
+    pipeline: { workload: { rate: 0.5 } }
     seeds: [1]
     duration: 15m
     faults: [ { crash: { role: execution, count: 1 }, during: 600s.. } ]

@@ -4,9 +4,10 @@ scenarios:
     question: Which strategy keeps the mean execution pause below 1 s?
     profile: mainnet-2026
     nodes: { consensus: 8, collection: 2, verification: 3, access: 2 }
+    processing: { load-state: 8s }
     network: { broadcast: direct }
     pipeline: { workload: { rate: 0.1 } }
-    seeds: 5..9
+    seeds: [3, 4, 5, 7, 8]
     upgrade-study:
       strategies: [hcu, protocol-version]
       change: { chunks-affected: 1% }

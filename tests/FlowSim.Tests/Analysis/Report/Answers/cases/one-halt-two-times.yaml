@@ -11,4 +11,5 @@ scenarios:
       change: { chunks-affected: 100% }
       rollout: { waves: 1, over: 1d }
       verifiers: by-operator
+      verifier-restarts: { before: 5m, after: 5m }
       real-time: around-height

@@ -4,6 +4,7 @@ scenarios:
     question: Can this release ship node by node?
     profile: mainnet-2026
     nodes: { consensus: 5, collection: 1, execution: 4, verification: 4, access: 1 }
+    pipeline: { workload: { rate: 0.5 } }
     processing: { load-state: 8s }
     seeds: 1..4
     upgrade-study:

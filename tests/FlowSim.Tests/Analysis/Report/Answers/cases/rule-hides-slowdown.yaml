@@ -5,6 +5,7 @@ scenarios:
     question: What does a slower release cost?
     profile: mainnet-2026
     nodes: { consensus: 7, collection: 2, execution: 2, verification: 3, access: 1 }
+    pipeline: { workload: { rate: 0.5 } }
     seeds: 1..2
     upgrade-study:
       strategies: [rolling]

@@ -4,6 +4,7 @@ scenarios:
     question: What if the release crashes nodes?
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }
+    pipeline: { workload: { rate: 0.5 } }
     upgrade-study:
       strategies: [rolling]
       change: { chunks-affected: 0%, bug: { chunks-affected: 2%, effect: crash } }

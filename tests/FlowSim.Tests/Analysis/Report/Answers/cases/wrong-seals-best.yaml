@@ -4,7 +4,7 @@ scenarios:
     question: Which set is best?
     profile: mainnet-2026
     nodes: { consensus: 5, collection: 1, execution: 5, access: 1 }
-    pipeline: { switches: { emergency-sealing: { role: consensus, count: 1 } } }
+    pipeline: { workload: { rate: 0.5 }, switches: { emergency-sealing: { role: consensus, count: 1 } } }
     seeds: 1..8
     upgrade-study:
       strategies: [hcu]

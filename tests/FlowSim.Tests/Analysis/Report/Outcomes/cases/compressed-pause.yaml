@@ -11,6 +11,7 @@ scenarios:
     seeds: [1]
     upgrade-study:
       strategies: [hcu]
+      verifiers: like-execution
       change: { chunks-affected: 0.01% }
       operators: { swap-delay: 20m }
       rollout: { over: 2d }

@@ -12,6 +12,7 @@ scenarios:
   seeds: [1]
   upgrade-study:
     strategies: [hcu]
+    verifiers: like-execution
     change: {chunks-affected: 2%}
     rollout: {over: 1m, roles: execution-and-verification}
   sets:

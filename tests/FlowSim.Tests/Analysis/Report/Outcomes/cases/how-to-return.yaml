@@ -8,6 +8,7 @@ scenarios:
   question: How should a node that missed an HCU return?
   profile: mainnet-2026
   nodes: {consensus: 4, collection: 1, execution: 4, verification: 3, access: 1}
+  processing: {load-state: 8s}
   seeds: [1]
   protocol:
     governance:

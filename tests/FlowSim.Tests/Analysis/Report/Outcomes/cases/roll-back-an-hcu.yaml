@@ -31,3 +31,4 @@ scenarios:
       from: 4m
       of: {role: execution}
       max-offline: 25%
+      wait-for: started

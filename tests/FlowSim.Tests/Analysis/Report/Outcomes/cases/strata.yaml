@@ -1,4 +1,4 @@
-# opens: Under hcu, the total halt risk
+# opens: Under hcu \(not in flow-go\), the total halt risk
 # says: in the runs predicted to lose
 # never: (?<!runs?|upgrades) predicted to lose
 format: 2
@@ -7,6 +7,8 @@ scenarios:
     question: How likely is a halt?
     profile: mainnet-2025
     nodes: { consensus: 8, collection: 2, execution: 6, verification: 5, access: 2 }
+    pipeline: { workload: { rate: 0.5 }, switches: { ledger: service } }
+    processing: { load-state: 8s }
     seeds: 1..2
     upgrade-study:
       strategies: [hcu]
