@@ -82,8 +82,8 @@ public sealed class ObservationPeriodTests
     public void A_block_of_the_window_counts_whenever_it_is_executed()
     {
         DivergenceResult result = Simulate.Yaml(Text("strategies: hcu, rollout: { waves: 1, over: 20m }, change: "
-            + "{ chunks-affected: 0%, bug: { chunks-affected: 100% } }, operators: { swap-delay: 11m }", Network,
-            LightLoad))
+            + "{ chunks-affected: 0%, bug: { chunks-affected: 100% } }, operators: { swap-delay: 11m }, "
+            + StoppingVerifiers, Network, LightLoad))
             .Scenarios[0].Divergence!;
         RoleDivergence execution = result.Arms[0].Of(Role.Execution)!;
         Assert.That(result.Arms[0].Cases.Where(one => one.DivergedInWindow).Select(one => one.Case.Divergence!.At),
@@ -104,7 +104,8 @@ public sealed class ObservationPeriodTests
         double expected = 1 - Math.Pow(1 - Share, Seconds / 0.8 + Seconds * 0.1);
         DivergenceArm arm = Simulate.Yaml(Text(Invariant($"strategies: hcu, rollout: {{ waves: {waves}, over: 3h }}, ")
             + Invariant($"change: {{ chunks-affected: 0%, bug: {{ chunks-affected: {Share:0.####} }} }}, ")
-            + Invariant($"time-compression: {factor}"),
+            // At a factor beyond the rule, operators' restarts of verifiers would lengthen the window.
+            + Invariant($"time-compression: {factor}, {StoppingVerifiers}"),
             Network, "pipeline: { workload: { rate: 0.1 } }", Invariant($"seeds: 1..{seeds}")))
             .Scenarios[0].Divergence!.Arms[0];
         int runs = arm.Of(Role.Execution)!.Nodes.Events / 2;

@@ -100,7 +100,8 @@ public sealed class UnfinishedObservationTests
     public void A_compressed_study_names_its_duration_in_real_time()
     {
         const string Study = "strategies: hcu, change: { bug: { chunks-affected: 0.0001% } }, "
-            + $"rollout: {{ waves: 1, over: 3h }}, restarts: {{ every: 3h, of: {One} }}, time-compression: 12";
+            + $"rollout: {{ waves: 1, over: 3h }}, restarts: {{ every: 3h, of: {One} }}, time-compression: 12, "
+            + StoppingVerifiers;
         string[] loading = ["pipeline: { workload: { rate: 0 }, switches: { ledger: in-process } }",
             "processing: { load-state: 5m }", "seeds: 1..3"];
         ScenarioResult brief = Result(Study, loading);
