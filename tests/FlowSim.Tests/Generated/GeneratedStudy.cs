@@ -61,7 +61,7 @@ internal sealed class GeneratedStudy(Choices draw, ScenarioShape shape)
                     draw.One("execution", "2", "3", "4"), draw.One("verification", "3", "3", "4"),
                     draw.One("access", "1", "1", "2"))),
             draw.Seeds(isSingle && strategies.Length == 1 ? draw.Pick(1, 1, 2, 3) : 1),
-            "pipeline: { workload: { rate: 0.5 } }",
+            "pipeline: { workload: { rate: 0.5 } }", "processing: { load-state: 8s }",
             "upgrade-study:", .. Study(strategies).OfType<string>().Select(key => $"  {key}"),
             sets, sweep, .. draw.Faults(!isCompressed && draw.Chance(35), hasCondition, GeneratedScenario.Roles),
             draw.Maybe(isCompressed ? 0 : 10, "outages", "{ of: { role: consensus }, every: 3m, for: 12s }"),

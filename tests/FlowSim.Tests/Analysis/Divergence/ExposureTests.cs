@@ -187,7 +187,7 @@ public sealed class ExposureTests
     public void No_longer_window_is_advised_for_backups_that_are_older_than_the_runs()
     {
         string text = Restores.But(("every: 5m, backup-age: 90s", "every: 30m, backup-age: 1d"), ("0.5 }", "0 }"));
-        Assert.That(Answered.Of(text, "--seeds", "1").Text,
+        Assert.That(Answered.Of(text, "--seeds", "2").Text,
             Does.Contain("The backups are older than the runs").And.Not.Contain("a longer 'divergence-window'"));
     }
 

@@ -10,7 +10,7 @@ namespace FlowSim.Tests.Generated;
 /// </remarks>
 internal sealed class AnswerFigures(RenderedStudy study)
 {
-    private const string Ratio = @"(?<![\w.])(?<n>\d+)(?: of |/)(?<m>\d+)\b";
+    private const string Ratio = @"(?<![\w.])(?<n>\d+(?:,\d{3})*)(?: of |/)(?<m>\d+(?:,\d{3})*)\b";
 
     private const string Quantity = $@"(?<![\w.=]|[a-z]-)(?<digits>(?>{Numeric}))(?<unit>%| pp\b|{Time})?(?!\w)";
 

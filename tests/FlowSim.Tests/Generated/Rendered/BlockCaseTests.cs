@@ -122,7 +122,7 @@ public sealed class BlockCaseTests
     [Test]
     public void The_counts_of_divergence_name_five_sets_with_the_worst_and_the_best()
     {
-        string[] lines = [.. Rejoins.Parts.Answer.Take(5)];
+        string[] lines = [.. Rejoins.Parts.Answer.Take(5).Select(line => line.Replace(" (not in flow-go)", ""))];
 
         Assert.That(lines[0], Does.StartWith("Nodes diverged with 4 sets"));
         Assert.That(lines[1..4].Select(line => line.Split(" (")[0]),

@@ -54,7 +54,8 @@ internal static class TextSearch
         && text.Says($@"(?<![\w.-]){Regex.Escape(name)}(?!\.?[\w%-])");
 
     public static int Whole(this Match match, string group) =>
-        int.Parse(match.Groups[group].Value, CultureInfo.InvariantCulture);
+        int.Parse(match.Groups[group].Value, NumberStyles.Integer | NumberStyles.AllowThousands,
+            CultureInfo.InvariantCulture);
 
     public static bool Same(string? one, string? other) =>
         string.Equals(one, other, StringComparison.OrdinalIgnoreCase);

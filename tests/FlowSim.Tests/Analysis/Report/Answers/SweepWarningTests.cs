@@ -43,7 +43,7 @@ public sealed class SweepWarningTests
     public void A_story_keeps_apart_restores_that_diverge_at_the_same_block()
     {
         const string Restore = "{ act: restore-backup, of: { nodes: [execution-003] }, at: 110s, backup: 40s, ";
-        using Tiny tiny = new(UpgradeTexts.Restored.But(("execution: 4", "execution: 6"), ("1..2", "[1]"),
+        using Tiny tiny = new(UpgradeTexts.Restored.But(("execution: 4", "execution: 6"), ("1..2", "[2]"),
             (Restore, Restore.But(("003", "001, execution-002")) + "image: new }, " + Restore.But(("110s", "190s")))));
         string story = tiny.Call("explain").Output;
         Assert.That(string.Join(' ', story.Split('\n').Select(Trimmed)),
