@@ -26,13 +26,17 @@ internal static class WaveNumbers
         if (wave < canaries) return (0, 0, false);
         if (!peers.Any(IsTimed) || (own.Waves.Count > 1 && !IsTimed(own)))
             return (wave - canaries + 1, own.Waves.Count - canaries, false);
-        SimTime[] starts = [.. peers.SelectMany(Starts).Distinct().Order()];
+        if (IsAtHeight(own)) return null;
+        SimTime[] starts = [.. peers.Where(one => !IsAtHeight(one)).SelectMany(Starts).Distinct().Order()];
         return (Array.IndexOf(starts, Starts(own).ElementAt(wave - canaries)) + 1, starts.Length, false);
     }
 
     private static bool IsApart(IReadOnlyList<Rollout> all, int index) => all[index].AwaitsPrevious
         || all.ElementAtOrDefault(index + 1) is { AwaitsPrevious: true }
         || (all[index].Waves.Count > 1 && all[index].Waves.All(wave => wave is Wave.Canaries));
+
+    /// <summary>Restarts around an upgrade height, such as the verifiers', are no wave of the timetable.</summary>
+    private static bool IsAtHeight(Rollout rollout) => rollout.NotBefore is not null && !IsTimed(rollout);
 
     private static bool IsTimed(Rollout rollout) => rollout.WaveTime > SimDuration.Zero;
 
