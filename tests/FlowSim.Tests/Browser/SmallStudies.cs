@@ -120,6 +120,7 @@ public sealed class SmallStudies
         "divergence" => Pipeline + """
                 upgrade-study:
                   strategies: [hcu, rolling]
+                  drain: { window: 10s }
                   change: { chunks-affected: 100% }
                   rollout: { waves: [50%, rest], over: 1m, across: epoch-switchover }
             """,
@@ -127,6 +128,7 @@ public sealed class SmallStudies
                 processing: { load-state: 8s }
                 upgrade-study:
                   strategies: hcu
+                  drain: { window: 10s }
                   change: { chunks-affected: 100% }
                   rollout: { waves: 1, over: 1m }
                   restores: { every: 1800h, backup-age: 3m }

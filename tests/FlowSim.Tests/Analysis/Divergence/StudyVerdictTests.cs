@@ -20,13 +20,14 @@ public sealed class StudyVerdictTests
             seeds: 1..10
             upgrade-study:
               strategies: [hcu, protocol-version]
-              verifiers: like-execution
+              drain: { window: 10s }
               change: { chunks-affected: 10% }
               rollout: { waves: 2, over: 2m }
               restores: { every: 10m, backup-age: 4m }
 
         """;
 
+    private const string Drain = "drain: { window: 10s }";
     private const string Hcu = "hcu+all+0.1";
     private const string Versions = "protocol-version+all+0.1";
 
@@ -91,7 +92,7 @@ public sealed class StudyVerdictTests
     [Long]
     public void A_sweep_has_one_plot_and_one_table_with_a_column_for_each_factor()
     {
-        using Tiny tiny = new(Short.Replace("1..2", "[1]") + """
+        using Tiny tiny = new(Short.Replace("1..2", "[4]") + """
                 sweep: { backup-age: [30s, 1m], chunks-affected: [1%, 10%] }
             """);
         (int code, _, string error) = tiny.Run("--figures");
@@ -117,7 +118,7 @@ public sealed class StudyVerdictTests
     public void A_fault_that_can_delay_the_announcement_leaves_no_zero_by_construction()
     {
         using Tiny tiny = new(Short.Replace("1..2", "[1]")
-            .Replace("[hcu, protocol-version]", "[hcu]\n      max-version: true")
+            .But(("[hcu, protocol-version]", "[hcu]"), (Drain, "max-version: true"))
             .Replace("10%", "0.01%") + """
                 faults: [ { crash: { role: verification }, during: 5s..150s } ]
             """);
@@ -131,7 +132,7 @@ public sealed class StudyVerdictTests
     [Long]
     public void Shards_give_the_result_of_one_machine()
     {
-        string text = Short.But(("hcu, protocol-version", "hcu"), ("1..2", "[1]")) + """
+        string text = Short.But(("hcu, protocol-version", "hcu"), (Drain, ""), ("1..2", "[1]")) + """
                 sets: [ { name: today }, { name: capped, upgrade-study: { max-version: true } } ]
             """;
         using Tiny whole = new(text);

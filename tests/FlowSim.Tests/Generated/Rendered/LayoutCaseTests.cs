@@ -12,12 +12,12 @@ public sealed class LayoutCaseTests
     private const string Epoch = "epoch: { views: 10000, target-view-time: 800ms }";
     private const string Idle = "pipeline: { workload: { rate: 0 } }";
 
-    private const string Rejoin = "rollout: { waves: 1, over: 1m }, verifiers: like-execution, "
+    private const string Rejoin = "rollout: { waves: 1, over: 1m }, drain: { window: 10s }, "
         + "restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 }, returns-with: new-image }";
 
     /// <summary>Every set stalls. Only rolling halts, and only under hcu does the rejoining node diverge.</summary>
     private static readonly Lazy<Answered> Rejoins = new(() => Run(Network, Idle, "seeds: 1..3",
-        "decides: [diverged-per-rejoin, diverged-per-node-upgrade]",
+        "decides: [diverged-per-rejoin, diverged-per-node-upgrade]", "divergence-window: 46s..370s",
         "upgrade-study: { strategies: [hcu, protocol-version, rolling], "
             + $"change: {{ chunks-affected: 5% }}, {Rejoin} }}",
         "faults: [{ pause: { role: consensus, count: 2 }, during: 280s..345s }]"));

@@ -105,6 +105,7 @@ public sealed class OutcomePropertyTests
     [
         draw.Seeds(2), "upgrade-study: " + Map("strategies: [hcu]", "change: { chunks-affected: 0.01% }",
             "rollout: " + Map("waves: 1", draw.One("over", "2h", "1d")), "time-compression: 240",
-            "operators: " + Map(draw.One("swap-delay", "10m", "30m"))),
+            "operators: " + Map(draw.One("swap-delay", "10m", "30m")), "verifiers: like-execution"),
+        "pipeline: { workload: { rate: 0.5 } }",
     ];
 }

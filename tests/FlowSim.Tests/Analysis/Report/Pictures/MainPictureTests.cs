@@ -314,7 +314,8 @@ public sealed class MainPictureTests
 
     private static (string Set, string Seed, string Node) Subject(JsonElement pane)
     {
-        GroupCollection parts = Regex.Match(pane.Text("name")!, @"^(\S+), seed (\d+): (\S+)").Groups;
+        GroupCollection parts =
+            Regex.Match(pane.Text("name")!, @"^(\S+)(?: \(not in flow-go\))?, seed (\d+): (\S+)").Groups;
         return (parts[1].Value, parts[2].Value, parts[3].Value);
     }
 }

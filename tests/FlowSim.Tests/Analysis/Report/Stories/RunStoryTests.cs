@@ -86,7 +86,7 @@ public sealed class RunStoryTests
                 upgrade-study:
                   strategies: [hcu]
                   change: { chunks-affected: 3%, release: patch }
-                  verifiers: by-operator
+                  verifier-restarts: { before: 5m, after: 5m }
                   recovery: { diagnosis: 10m }
             """);
         string story = tiny.Call("explain").Output;

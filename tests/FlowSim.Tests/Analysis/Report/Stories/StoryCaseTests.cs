@@ -228,7 +228,8 @@ public sealed class StoryCaseTests
     [Test]
     public void A_few_blocks_between_a_fork_and_its_halt_are_explained_once()
     {
-        Told told = new("40 1 7 6 1", "upgrade-study: { strategies: [rolling], change: { chunks-affected: 2% }, "
+        Told told = new("40 1 7 6 1", "pipeline: { workload: { rate: 0.5 } }; "
+            + "upgrade-study: { strategies: [rolling], change: { chunks-affected: 2% }, "
             + "rollout: { waves: [40%, rest], over: 2m } }");
         string[] at = [.. told.Course.Finalized.Stalls(told.Course.EndedAt).TakeLast(2)
             .Select(stall => StoryWords.Time(stall.From, clock: null))];
@@ -250,6 +251,7 @@ public sealed class StoryCaseTests
 
         Assert.That(waves.SelectMany(wave => wave.Nodes.Select(Restart).Order()), Is.Ordered.And.Exactly(8).Items);
         Assert.That(waves[2].Nodes, Does.Contain("access-002").And.Contain("consensus-002"));
+        Assert.That(told.Chapter("All 3 verification nodes restart").Text, Does.Not.Contain("Wave"));
     }
 
     [TestCase("parameters: { cruise-ctl-enabled: false }", "too short, and cruise control is disabled")]
