@@ -5,6 +5,7 @@ scenarios:
     name: healthy
     question: How many blocks are sealed without approvals while all verifiers work?
     profile: mainnet-2025
+    network: { broadcast: direct }   # faster to simulate
     nodes: { consensus: 10, collection: 3, execution: 3, verification: 84, access: 1 }
     duration: { time: 5m }
     seeds: 1..6

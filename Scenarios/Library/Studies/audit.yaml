@@ -6,6 +6,7 @@ scenarios:
   - name: calm
     question: How reliable are verdicts without faults?
     profile: mainnet-2024
+    network: { broadcast: direct }
     nodes: &nodes { consensus: 7, collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: &epoch { views: 2000, target-view-time: 800ms }
     seeds: &seeds 1..400
@@ -25,6 +26,7 @@ scenarios:
   - name: rare-crash
     question: How reliable are verdicts if a short crash fails a view in 20 % of the runs?
     profile: mainnet-2024
+    network: { broadcast: direct }
     nodes: *nodes
     epoch: *epoch
     seeds: *seeds
@@ -37,6 +39,7 @@ scenarios:
   - name: storm
     question: How reliable are verdicts under message loss and crashes?
     profile: mainnet-2024
+    network: { broadcast: direct }
     nodes: *nodes
     epoch: *epoch
     seeds: *seeds
@@ -52,6 +55,7 @@ scenarios:
   - name: two-away
     question: How reliable are verdicts if two of seven nodes are offline for a minute?
     profile: mainnet-2024
+    network: { broadcast: direct }
     nodes: *nodes
     epoch: *epoch
     seeds: *seeds
@@ -65,6 +69,7 @@ scenarios:
   - name: rare-harm
     question: How reliable are verdicts if a set is slightly faster, but much slower in the 8 % of runs with an outage?
     profile: mainnet-2024
+    network: { broadcast: direct }
     nodes: *nodes
     epoch: *epoch
     seeds: *seeds
@@ -79,6 +84,7 @@ scenarios:
   - name: standing-still
     question: How reliable are verdicts between equal sets if a third of the runs stall for a while?
     profile: mainnet-2024
+    network: { broadcast: direct }
     nodes: { consensus: 4, collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: *epoch
     seeds: *seeds

@@ -73,7 +73,8 @@ scenarios:
       - *one-by-one
       # A node that is still loading has no result to compare.
       - name: by-the-clock
-        upgrade-study: { rollout: { roles: [execution], waves: one-by-one, soak: 5m, gate: exit } }
+        upgrade-study:
+          rollout: { roles: [execution], waves: one-by-one, wait-for: started, soak: 5m, gate: exit }
 
   # The order can matter only if a bug outlasts the wait, so these conditions include rare bugs.
   - <<: *study
