@@ -18,11 +18,11 @@ public sealed class TodayTests
     public void A_shipped_file_states_what_it_adds_to_flow_go(string path) =>
         Assert.That(Offences(Repository.Text(path), ShippedFile.Load(path)), Is.Empty);
 
-    [TestCase("", "base", "verifiers: by-operator", null)]
-    [TestCase("", "base", "", "does not state 'like-execution'")]
-    [TestCase("# Not in flow-go: like-execution", "base", "", null)]
+    [TestCase("", "base", "", null)]
+    [TestCase("", "base", "verifiers: like-execution", "does not state 'like-execution'")]
+    [TestCase("# Not in flow-go: like-execution", "base", "verifiers: like-execution", null)]
     [TestCase("# Not in flow-go: like-execution", "base", "max-version: true", "does not state 'max-version'")]
-    [TestCase("# Not in flow-go: like-execution", "today", "", "s/today adds 'like-execution'")]
+    [TestCase("# Not in flow-go: like-execution", "today", "verifiers: like-execution", "s/today adds 'like-execution'")]
     public void An_unstated_addition_and_a_false_name_are_found(string head, string set, string keys, string? offence)
     {
         string text = $$"""

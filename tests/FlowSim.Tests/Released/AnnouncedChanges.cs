@@ -4,8 +4,8 @@ namespace FlowSim.Tests.Released;
 
 /// <summary>How today's output differs from that of 0.12.0. The changelog has an upgrade step for each entry.
 /// </summary>
-/// <remarks>The comparisons themselves allow for the order of columns and rows, the single column <c>censored</c>, and
-/// other values of a claim's <c>topic</c>.</remarks>
+/// <remarks>The comparisons themselves allow for the order of columns and rows, the single column <c>censored</c>, the
+/// marks of what is not in flow-go, and other values of a claim's <c>topic</c>.</remarks>
 internal static class AnnouncedChanges
 {
     /// <summary>The columns that follow from the adjustment of p-values, which now has one family.</summary>
@@ -32,6 +32,11 @@ internal static class AnnouncedChanges
         // It is judged like a file of format 2, so its halt fails and hides the latency that it expects.
         @"^run first\.yaml: exit code 1 instead of 0 ",
         @"^first/halted/result\.json: \S*\.(status|exitCode|missed|bounds\[0\]\.(verdict|cause|censoring)): ",
+
+        // Verifiers that stop are marked as not in flow-go, which replaces the warning verifiers-stop.
+        @"result\.json: \S*\.(isInFlowGo|inFlowGo): false instead of true",
+        @"result\.json: \S*\.drawback: ""Drawback of like-execution",
+        @"result\.json: \S*\.findings\[\d+\], [\w,+.%-]*verifiers-stop #1, is missing",
 
         // The caveat no-reference is gone.
         @"^scripts/reference/result\.json: \S*\.findings\[\d+\], plan-caveat #1, is missing",

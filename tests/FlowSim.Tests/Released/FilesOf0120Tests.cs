@@ -82,6 +82,8 @@ public sealed class FilesOf0120Tests
         DeleteInputs(then, "parts");
         string folder = Opened(then, "parts/results", Build0120);
         foreach (string scenario in ScenariosOf(then, "defaults")) AssertReleasedResult(then, scenario, folder);
+        Assert.That(((string[])["verifiers", "verifier-restarts"]).Select(name =>
+            (bool)Scenario(Path.Combine(folder, name))["arms"]![0]!["isInFlowGo"]!), Is.EqualTo([false, true]));
     }
 
     [Test]

@@ -53,6 +53,8 @@ internal static class OrderingExpansion
         arms = [.. arms.Select(arm => arm with { Name = Free(arm.Name) })];
         YamlMapping keys = OrderingGrid.Keys(arms.Select(arm => OrderingGrid.Strategy(arm.Name, arm.Arm)), Cases);
         keys = keys.With("grid", ((YamlMapping)keys.Find("grid")!).With("scoreboard", PlanCriteria.Scoreboard));
+        if (OldPlanning.RestoresWithoutLoading)
+            keys = keys.With("processing", ((YamlMapping)keys.Find("processing")!).With("load-state", null));
         YamlMapping expanded = written.With(StudyFormat.Key.Key, null).With("sets", null)
             .With((YamlMapping)At(text.Study!.Orderings!.At, keys)!);
         return ScenarioFormat.Section.Read(expanded) with

@@ -52,8 +52,7 @@ internal static class OrderingGrid
         ("nodes", Mapping(("consensus", 4), ("collection", 1), ("execution", 3), ("verification", 4), ("access", 1))),
         ("pipeline", Mapping(("clusters", 1), ("workload", Mapping(("rate", 0.1))),
             ("switches", Mapping(("ledger", "service"))))),
-        ("processing",
-            Mapping(("reach-ledger", "1s"), ("load-state", OldPlanning.RestoresWithoutLoading ? null : "1s"))),
+        ("processing", Mapping(("reach-ledger", "1s"), ("load-state", "1s"))),
         ("epoch", Mapping(("views", 600), ("target-view-time", "800ms"))),
         // The first epoch ends after ten views, so that a joining node is already a member when it arrives.
         ("state", Mapping(("view", 0), ("final-view", 9), ("phase", "committed"))),
