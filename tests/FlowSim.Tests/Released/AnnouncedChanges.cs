@@ -36,7 +36,7 @@ internal static class AnnouncedChanges
         // Verifiers that stop are marked as not in flow-go, which replaces the warning verifiers-stop.
         @"result\.json: \S*\.(isInFlowGo|inFlowGo): false instead of true",
         @"result\.json: \S*\.drawback: ""Drawback of like-execution",
-        @"result\.json: \S*\.findings\[\d+\], [\w,+.%-]*verifiers-stop #1, is missing",
+        @"result\.json: \S*\.findings\[\d+\], [\w,+.%-]*verifiers-stop #\d+, is missing",
 
         // The caveat no-reference is gone.
         @"^scripts/reference/result\.json: \S*\.findings\[\d+\], plan-caveat #1, is missing",

@@ -10,6 +10,9 @@ public sealed class FilesOf0120Tests
     /// <summary>The archive of the studies that rely on defaults of 0.12.0.</summary>
     private const string Studies = "d2d7f817-studies";
 
+    /// <summary>Its backups are older than its runs, whose rates 0.12.0 took as exact.</summary>
+    private const string CutBackups = "defaults/backup-age";
+
     [Long]
     [TestCase("nightly", "losses")]
     [TestCase("listed", "operators")]
@@ -72,7 +75,8 @@ public sealed class FilesOf0120Tests
         string[] scenarios = [.. ScenariosOf(then, "defaults"), .. ScenariosOf(then, "scripts")];
         string folder = Opened(then, "results", Build0120);
         Assert.That(scenarios, Has.Length.EqualTo(15));
-        foreach (string scenario in scenarios) AssertReleasedReports(then, scenario, folder);
+        foreach (string scenario in scenarios.Except([CutBackups])) AssertReleasedReports(then, scenario, folder);
+        AssertOnlyCorrected(then, folder);
     }
 
     [Test, Long]
@@ -81,7 +85,9 @@ public sealed class FilesOf0120Tests
         using Release then = new(Studies);
         DeleteInputs(then, "parts");
         string folder = Opened(then, "parts/results", Build0120);
-        foreach (string scenario in ScenariosOf(then, "defaults")) AssertReleasedResult(then, scenario, folder);
+        foreach (string scenario in ScenariosOf(then, "defaults").Except([CutBackups]))
+            AssertReleasedResult(then, scenario, folder);
+        AssertOnlyCorrected(then, folder);
         Assert.That(((string[])["verifiers", "verifier-restarts"]).Select(name =>
             (bool)Scenario(Path.Combine(folder, name))["arms"]![0]!["isInFlowGo"]!), Is.EqualTo([false, true]));
     }
@@ -102,5 +108,16 @@ public sealed class FilesOf0120Tests
     private static void DeleteInputs(Release then, string folder)
     {
         foreach (string file in Directory.GetFiles(then.PathOf(folder))) File.Delete(file);
+    }
+
+    /// <summary>The study keeps its runs and counts, which are now lower bounds.</summary>
+    private static void AssertOnlyCorrected(Release then, string folder)
+    {
+        (string released, string now) = (then.PathOf($"results/{CutBackups}"), Path.Combine(folder, "backup-age"));
+        Assert.That(Column(now, "all-runs.csv", "seed", "digest", "diverged-nodes"),
+            Is.EqualTo(Column(released, "all-runs.csv", "seed", "digest", "diverged-nodes")));
+        Assert.That(Column(now, "arms.csv", "metric", "value"),
+            Is.EquivalentTo(Column(released, "arms.csv", "metric", "value")));
+        Assert.That((string?)Scenario(now)["estimates"]![0]!["estimate"]!["censoring"], Is.EqualTo("at-least"));
     }
 }

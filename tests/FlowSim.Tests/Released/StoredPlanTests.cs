@@ -53,7 +53,7 @@ public sealed class StoredPlanTests
             [.. planned.Select(run => (RunId.Recorded(build, run.Asked, isWatched: true), run.Key))];
         foreach ((string id, _) in runs)
             RecordStore.In(then.PathOf("own"), Assert.Fail).Publish(id, File.ReadAllBytes(all.PathOf(id)));
-        var plan = StoredPlan.Of(file, name, runs, isSearch: false);
+        var plan = StoredReading.Of(build, () => StoredPlan.Of(file, name, runs, isSearch: false));
         Edit(path, old, edited);
         Assert.That(StoredReading.Of(build, () => Plan.Of(ScenarioFile.Load(path))).Select(run => run.Asked)
             .Intersect(planned.Select(run => run.Asked)), Is.Empty);
