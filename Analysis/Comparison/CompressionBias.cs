@@ -31,11 +31,13 @@ internal static class CompressionBias
     private static readonly ConcurrentDictionary<(bool, bool, bool), BiasedMetrics> Known = [];
 
     /// <param name="operators">The run's operators; null if they are unknown.</param>
-    public static BiasedMetrics Find(TimeCompression compression, OperatorSpec? operators)
+    /// <param name="awaitedLoading">Whether a stage waited for a restored node, whose loading was shortened.</param>
+    public static BiasedMetrics Find(TimeCompression compression, OperatorSpec? operators, bool awaitedLoading = false)
     {
         bool restartsAtRandom =
             operators is not { Restores: null, Crashes: [], Restarts: null or { MeanUptime: null } };
-        return Known.GetOrAdd((compression.KeepsBiasedValues, compression.ShortensWaits, restartsAtRandom), Find);
+        return Known.GetOrAdd(
+            (compression.KeepsBiasedValues, compression.ShortensWaits || awaitedLoading, restartsAtRandom), Find);
     }
 
     /// <summary>Removes what a run does not measure. Its halts, stalls and other symptoms stay.</summary>
@@ -44,7 +46,8 @@ internal static class CompressionBias
     public static Measurement Remove(Measurement run, TimeCompression? compression, OperatorSpec? operators)
     {
         if (compression is null) return run;
-        BiasedMetrics biased = Find(compression, operators);
+        BiasedMetrics biased =
+            Find(compression, operators, run.Health?.Waits.Any(wait => wait.Kind is WaitKind.Loading) is true);
         run = run with { Biased = biased, Values = Measured(run.Values) };
         if (compression.KeepsBiasedValues) return run;
         return run with

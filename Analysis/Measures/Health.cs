@@ -125,7 +125,7 @@ internal readonly record struct PauseBudget(WaitKind Kind, SimDuration Wait, Sim
 }
 
 /// <summary>The waits that time compression shortens. Run records store the name.</summary>
-internal enum WaitKind : byte { Downtime, SwapDelay, Lateness, Outage, Preparation }
+internal enum WaitKind : byte { Downtime, SwapDelay, Lateness, Outage, Preparation, Loading }
 
 /// <summary>How a wait bears on a stall. Run records store the name.</summary>
 internal enum WaitEffect : byte

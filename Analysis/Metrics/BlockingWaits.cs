@@ -63,7 +63,8 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
         ulong online = spec.Nodes.Where(Counts).Aggregate(0UL, (sum, node) => sum + weightOf(node));
         (ulong total, ulong least) = (online, needed(online));
         SimTime? since = null;
-        OfflinePeriod[] periods = [.. offline.All.Where(one => Counts(spec.Nodes[one.Node]))];
+        OfflinePeriod[] periods =
+            [.. offline.All.Concat(offline.ShortenedLoadings).Where(one => Counts(spec.Nodes[one.Node]))];
         foreach ((SimTime at, bool isStop, OfflinePeriod period) in periods
             .SelectMany(one => ((SimTime At, bool, OfflinePeriod)[])[(one.From, true, one), (EndOf(one), false, one)])
             .OrderBy(edge => edge.At))
@@ -124,7 +125,7 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
         select new OperatorWait(
             StalledStage.Finalization, kind.Key, WaitEffect.BacksOff, merged.From, merged.Until!.Value);
 
-    private SimTime EndOf(OfflinePeriod period) => period.Until ?? end;
+    private SimTime EndOf(OfflinePeriod period) => SimTime.Min(period.Until ?? end, end);
 
     /// <summary>The part of a node's wait from when a stage depended on it; null if a fault held it down.</summary>
     private OperatorWait? WaitOf(StalledStage of, OfflinePeriod period, SimTime since)

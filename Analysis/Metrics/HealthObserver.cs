@@ -70,6 +70,7 @@ internal sealed class HealthObserver : IMeter
                 break;
             case Notice.Executed executed:
                 execution.Reach(executed.Result.Height, entry.At);
+                offline.On(entry.Node.Index, executed, entry.At);
                 Backlogs?.Executed(entry.Node.Index, executed.Result.Height, entry.At);
                 break;
             case Notice.Submitted submitted:

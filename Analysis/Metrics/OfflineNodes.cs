@@ -25,9 +25,13 @@ internal sealed class OfflineNodes(RunSpec spec)
 {
     private readonly Status[] nodes = new Status[spec.Nodes.Count];
     private readonly List<OfflinePeriod> all = [];
+    private readonly List<OfflinePeriod> loadings = [];
 
     /// <summary>Every period of a run with an upgrade, in the order in which they began.</summary>
     public IReadOnlyList<OfflinePeriod> All => all;
+
+    /// <summary>The periods in which restored nodes loaded their state, if time compression shortened that.</summary>
+    public IReadOnlyList<OfflinePeriod> ShortenedLoadings => loadings;
 
     /// <summary>The period in which a node is down now; null if it is up, or has never run.</summary>
     public OfflinePeriod? Open(int node) => nodes[node].Open;
@@ -51,6 +55,8 @@ internal sealed class OfflineNodes(RunSpec spec)
     public void On(int node, Notice notice, SimTime at)
     {
         ref Status own = ref nodes[node];
+        if (own.Loading is { } loading && notice is Notice.Stopped or Notice.Executed)
+            (loading.Until, own.Loading) = (SimTime.Min(loading.Until!.Value, at), null);
         switch (notice)
         {
             case Notice.Ending { Cause: StopCause.Outage } when own.Open is { } earlier:
@@ -73,6 +79,10 @@ internal sealed class OfflineNodes(RunSpec spec)
                 own.Open?.Until = at;
                 (own.Open, own.StartedAt) = (null, at);
                 if (started.Reload is not StateReload.None) own.Reloads = (at, started.Reload);
+                if (started.Reload is not StateReload.NewDisk || !ShortensLoading(node)) break;
+                SimTime latest = at + spec.LongestLoad(ulong.MaxValue, StateReload.NewDisk);
+                own.Loading = new OfflinePeriod(node, at, StopCause.Plan) { Kind = WaitKind.Loading, Until = latest };
+                loadings.Add(own.Loading);
                 break;
             case Notice.Installed:
                 own.HasFailed = false;
@@ -108,7 +118,16 @@ internal sealed class OfflineNodes(RunSpec spec)
             ? WaitKind.SwapDelay
             : period.Kind;
 
+    /// <summary>An in-process ledger loads in real time, and a loading of seconds is too short for a stall.</summary>
+    private bool ShortensLoading(int node)
+    {
+        const ulong Median = 1UL << 63;
+        if (spec.Nodes[node].Role is not Role.Execution) return false;
+        return spec.CompressionOf(StateReload.NewDisk) > 1 && spec.LongestLoad(Median, StateReload.RollBack)
+            > SimDuration.Max(Divergence.Layer.Tolerance, Loading(Median));
+    }
+
     private record struct Status(
         OfflinePeriod? Open, StopCause? Cause, SimTime? StartedAt, bool HasFailed, bool HasOperatorReturned,
-        (SimTime From, StateReload Why)? Reloads);
+        (SimTime From, StateReload Why)? Reloads, OfflinePeriod? Loading);
 }

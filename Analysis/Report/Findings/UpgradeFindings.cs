@@ -75,9 +75,10 @@ internal static class UpgradeFindings
     /// Counts the nodes that processed blocks with the wrong software version, in an arm where by chance no node
     /// diverged.
     /// </summary>
-    public static int Unharmed(DivergenceArm arm) => arm is { HasHarmfulExposure: true, RunsWithDivergence.Events: 0 }
-        ? arm.Roles.Sum(role => role.Exposed.Events)
-        : 0;
+    public static int Unharmed(DivergenceArm arm) =>
+        arm is { HasHarmfulExposure: true, RunsWithDivergence.Events: 0, HasOlderBackups: false }
+            ? arm.Roles.Sum(role => role.Exposed.Events)
+            : 0;
 
     public static IEnumerable<Occurrence> PlanDeviations(ScenarioResult result) =>
         InArms(result, arm => arm.RunsWithSkippedAction.Count, (arm, one) => one with

@@ -102,7 +102,7 @@ internal static class BoundText
         UnknownCause.UnjudgedSchedule => "run for 100 views after the last change or fault, and any catching up",
         UnknownCause.Compression => CompressionText.Remedy,
         UnknownCause.OlderBackups =>
-            "write younger backups, or a longer 'over' and rarer restores, so that time can be compressed",
+            "write younger backups, or let time be compressed further; 'flowsim plan' says what limits the factor",
         UnknownCause.NotMeasured => "lengthen the runs, until they include what the metric measures",
         UnknownCause.ZeroReference => "write the bound in the metric's unit instead of a percentage",
         UnknownCause.NeverSettles =>

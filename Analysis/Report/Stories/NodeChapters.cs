@@ -60,7 +60,7 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RecordedTimeli
         LandmarkKind.IncidentNoticed => "An alert reaches the operators.",
         LandmarkKind.Diagnosed => $"Operators' diagnosis: {ProcessNotices.Of((IncidentCause)entry.Value)}.",
         LandmarkKind.CalledOff => "Operators call off the upgrade.",
-        LandmarkKind.Sporked => Invariant($"Spork: all nodes restart from block {entry.Block}."),
+        LandmarkKind.Sporked => Invariant($"Spork: all nodes stop. The new root is block {entry.Block}."),
         LandmarkKind.WaveReviewed => Invariant($"The health gate stops a rollout after wave {entry.Value + 1}."),
         LandmarkKind.Draining when (DrainStep)entry.Value is DrainStep.Sealed =>
             Invariant($"Drain: the last old block, {entry.Block - 1}, is sealed, so verification nodes may restart."),

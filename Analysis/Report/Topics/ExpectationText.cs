@@ -42,7 +42,9 @@ internal static class ExpectationText
             .OrderBy(same => same.Key.IsUnknown)];
         string where = new OutcomeSentences(result, new ReadoutNames(result, isMarked: false))
             .Whose([.. bounds[0].Select(one => new FindingScope(one.Set, one.Condition))]);
-        string more = bounds.Length > 1 ? Invariant($", and {bounds.Length - 1} more did not hold") : "";
+        int unknown = bounds.Skip(1).Count(same => same.Key.IsUnknown), missed = bounds.Length - 1 - unknown;
+        string more = (missed > 0 ? Invariant($", and {missed} more did not hold") : "")
+            + (unknown > 0 ? Invariant($", and {unknown} more could not be judged") : "");
         return bounds[0].Key.IsUnknown
             ? $"Not confirmed: the expectation {bounds[0].Key.Bound} could not be judged{where}{more}."
             : $"Not as expected: {bounds[0].Key.Bound} was missed{where}{more}.";

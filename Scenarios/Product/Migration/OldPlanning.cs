@@ -62,6 +62,9 @@ internal static class OldPlanning
     /// <summary>A ledger service kept its state when a disk was restored, copied or lost.</summary>
     public static bool RestoresWithoutLoading => IsBefore0130;
 
+    /// <summary>A study's run could end while a randomly restarted node was loading its state.</summary>
+    public static bool EndsWhileLoading => IsBefore0130;
+
     /// <summary>The rollout's length alone decided how old a study's backups could get.</summary>
     public static bool CutsBackups => IsBefore0130;
 
@@ -71,5 +74,8 @@ internal static class OldPlanning
     /// <summary>A study had its own load and ledger, which only a user's profile overrode.</summary>
     public static bool OverridesPipeline => IsBefore0130;
 
-    private static bool IsBefore0130 => Release < new Version(0, 13, 0);
+    /// <summary>Whether a release had defaults that this one has changed.</summary>
+    public static bool HadOtherDefaults(Version release) => release < new Version(0, 13, 0);
+
+    private static bool IsBefore0130 => HadOtherDefaults(Release);
 }

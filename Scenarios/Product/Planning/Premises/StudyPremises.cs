@@ -77,6 +77,8 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
         if (restored.Range(one => one.Study.RestoreRate!.YoungestBackup, one => one.Study.RestoreRate!.OldestBackup)
             is { } age)
             yield return $"A backup is {age} old.".Wording($"{Section}.restores.backup-age");
+        if (own.Any(one => one.Study.RestoreRate?.OldestBackup > first.Clock.RestoreTail) && !OldPlanning.CutsBackups)
+            yield return "The runs are too short for the oldest backups, so simulated rates are lower bounds.";
         foreach (Premise load in OperatorPremises.Restore(restored, one => one.Network.Reload)) yield return load;
         if (sets.Text(one => one.Study.Procedure.Outdated is { } some ? StudyText.Some(some) : null) is { } outdated)
             yield return $"An older release runs on {outdated}.".Wording();
@@ -84,9 +86,9 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
         string? joiners = sets.Number(one => one.Network.Joiners.Count is > 0 and var count ? count : null);
         if (joiners is null) yield break;
         yield return (joiners is "1" ? "One new node joins" : $"{joiners} new nodes join") + $"{JoinTime()}.";
-        string? chance = sets.Where(one => one.Network.Joiners.Count > 0)
+        string? chance = sets.Where(one => one.Network.Joiners.Count > 0 && !IsOnlySpork(one.Study))
             .Number(one => one.Study.Joiners!.OnOldImage, Scalars.Percent.TextOf);
-        if (chance is not "0%")
+        if (chance is not (null or "0%"))
             yield return $"A new node has the old software with a chance of {chance}."
                 .Wording($"{Section}.joiners.on-old-image");
     }
@@ -166,6 +168,8 @@ internal sealed class StudyPremises(StudyVariant[] own, IReadOnlyList<StudyVaria
 
     private static bool SeemsToMeetDkg(StudyRollout rollout) => rollout.Phase is not RolloutPhase.Dkg
         && (rollout.CrossesSwitchover || rollout.Late is not null) && rollout.Roles.Listed.Contains(Role.Consensus);
+
+    private static bool IsOnlySpork(WrittenStudy study) => study is { HasSpork: true, Strategies.Count: 1 };
 
     private static bool IsHcu(StudyVariant one) => one.Study.Strategies.Contains(StrategySetup.Hcu);
 

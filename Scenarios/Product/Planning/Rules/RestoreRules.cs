@@ -19,7 +19,8 @@ internal static class RestoreRules
     /// <summary>Warns if restored, copied or lost disks leave fewer execution nodes than a seal needs.</summary>
     public static IEnumerable<Note> TooFewExecutors(PlannedRun run)
     {
-        if (run.Spec.Pipeline is not { Sealing.RequiredExecutors: var needed }) return [];
+        if (OldPlanning.RestoresWithoutLoading || run.Spec.Pipeline is not { Sealing.RequiredExecutors: var needed })
+            return [];
         return (OfScripted(run, needed) ?? OfRandom(run, needed)) is { } text ? [new Note("restored nodes", text)] : [];
     }
 

@@ -51,7 +51,7 @@ internal static class StudySporks
         if (all.Time(one => one.Study.HasSpork ? one.Study.SporkPreparation : null) is not { } time) yield break;
         yield return $"All nodes stop at the activation, and the new root snapshot is ready after {time}."
             .Wording($"{StudyFormat.Key.Key}.{SporkFormat.InStudy.Key}");
-        yield return "Every node then starts from it with the new software, and clients keep sending throughout.";
+        yield return "Every node starts the new software from the spork's root, and clients keep sending.";
         yield return "All runs last longer by the wait for the snapshot, which the observed period leaves out.";
     }
 
@@ -62,6 +62,6 @@ internal static class StudySporks
         if (sporked.Length == 0) yield break;
         yield return "A spork has no waves. It starts a new epoch, and discards all backups.";
         if (sporked.Any(one => one.Joiners is not null))
-            yield return "Nodes that are due to join in that epoch start from its root too, with the new image.";
+            yield return "Nodes that join before a spork have the old image, and later ones start from its root.";
     }
 }

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using FlowSim.Tests.Tidy;
+using static FlowSim.Tests.Scenarios.Studies.ProfileStudies;
 
 namespace FlowSim.Tests.Scenarios.Studies;
 
@@ -31,12 +32,12 @@ public sealed class FlowGoDefaultTests
         if (profile is "jolteon-aws")
         {
             // Its leaders take turns, which no network with epochs does.
-            Assert.That(() => Plan(profile, "strategies: hcu", keys),
+            Assert.That(() => PlanStudy(profile, "strategies: hcu", keys),
                 Throws.TypeOf<ScenarioException>().With.Message.Contain("remove 'leaders'"));
             return;
         }
 
-        PlannedRun study = Plan(profile, "strategies: hcu, restarts: {}, joiners: {}", keys)[0];
+        PlannedRun study = PlanStudy(profile, "strategies: hcu, restarts: {}, joiners: {}", keys)[0];
 
         string listed =
             study.Scenario.StudyAssumptions.Single(text => text.StartsWith("Defaults", StringComparison.Ordinal));
@@ -99,7 +100,7 @@ public sealed class FlowGoDefaultTests
     [Test]
     public void A_rollout_without_a_length_leaves_time_to_load_the_state()
     {
-        PlannedRun run = Plan("mainnet-2025", "strategies: rolling", Tiny)[0];
+        PlannedRun run = PlanStudy("mainnet-2025", "strategies: rolling", Tiny)[0];
         Rollout executors = run.Spec.Upgrade!.Rollouts.Single(one => HasExecutors(one, run.Spec));
         Assert.That(executors.WaitsForCatchUp, Is.True);
         Assert.That((run.Scenario.StudyActivation!.Value - executors.From).TotalSeconds, Is.GreaterThan(3 * 610));
@@ -107,8 +108,8 @@ public sealed class FlowGoDefaultTests
 
     [Test]
     public void Under_hcu_no_wave_waits_for_execution_nodes_to_load() => Assert.That(
-        Plan("mainnet-2025", "strategies: hcu, rollout: { max-offline: 25% }", Tiny)[0].Scenario.StudyActivation!.Value
-            .TotalSeconds,
+        PlanStudy("mainnet-2025", "strategies: hcu, rollout: { max-offline: 25% }", Tiny)[0].Scenario
+            .StudyActivation!.Value.TotalSeconds,
         Is.LessThan(300));
 
     [TestCase("max-offline: 34%")]
@@ -117,10 +118,10 @@ public sealed class FlowGoDefaultTests
     public void An_implied_wait_lengthens_a_rollout_that_a_written_one_refuses(string key)
     {
         string study = $"strategies: rolling, rollout: {{ over: 2m, {key}";
-        PlannedRun run = Plan("mainnet-2025", $"{study} }}", Tiny)[0];
+        PlannedRun run = PlanStudy("mainnet-2025", $"{study} }}", Tiny)[0];
         Assert.That(run.Spec.Upgrade!.Rollouts.Single(one => HasExecutors(one, run.Spec)).WaitsForCatchUp, Is.True);
         Assert.That(run.Scenario.StudyPremises.Select(one => one.Text), Has.Some.Contain("instead of 'over'"));
-        Assert.That(() => Plan("mainnet-2025", $"{study}, wait-for: caught-up }}", Tiny),
+        Assert.That(() => PlanStudy("mainnet-2025", $"{study}, wait-for: caught-up }}", Tiny),
             Throws.TypeOf<ScenarioException>().With.Message.Contain("2m is too short"));
     }
 
@@ -234,20 +235,8 @@ public sealed class FlowGoDefaultTests
     }
 
     private static PlannedRun Hcu(string study) =>
-        Plan("mainnet-2026", $"strategies: hcu, {study.Trim(',', ' ')}".TrimEnd(',', ' '), Tiny)[0];
+        PlanStudy("mainnet-2026", $"strategies: hcu, {study.Trim(',', ' ')}".TrimEnd(',', ' '), Tiny)[0];
 
     private static string Script(string steps) => "upgrade: { images: [ { name: old, version: 0.1.0 }, "
         + $"{{ name: new, version: 0.1.1 }} ], operators: {{ downtime: 10s }}, {steps} }}";
-
-    private static string Study(string keys) => $"upgrade-study: {{ {keys} }}";
-
-    private static IReadOnlyList<PlannedRun> Plan(string profile, string study, params string[] keys) =>
-        Runs(profile, [.. keys, Study(study)]);
-
-    private static IReadOnlyList<PlannedRun> Runs(string profile, params string[] keys) =>
-        FlowSim.Scenarios.Planning.Plan.Of(ScenarioFile.Of("s.yaml", Text(profile, keys)));
-
-    private static string Text(string profile, params string[] keys) =>
-        $"format: 2\nscenarios:\n  - name: study\n    question: Why?\n    profile: {profile}\n    seeds: [1]\n    "
-        + $"{string.Join("\n    ", keys)}\n";
 }
