@@ -38,8 +38,9 @@ internal static class AnnouncedChanges
         @"result\.json: \S*\.drawback: ""Drawback of like-execution",
         @"result\.json: \S*\.findings\[\d+\], [\w,+.%-]*verifiers-stop #\d+, is missing",
 
-        // The caveat no-reference is gone.
+        // The caveats no-reference and loading-counts-as-back are gone.
         @"^scripts/reference/result\.json: \S*\.findings\[\d+\], plan-caveat #1, is missing",
+        @"^scripts/wait-for/result\.json: \S*\.findings\[\d+\], plan-caveat #[12], is missing",
     ];
 
     public static bool Has(string change) =>
