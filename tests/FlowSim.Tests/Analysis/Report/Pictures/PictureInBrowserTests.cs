@@ -77,7 +77,7 @@ public sealed class PictureInBrowserTests
         // This small report has room for every run, so take one out.
         await report.Page.EvaluateExpressionAsync(
             "delete replayOf(page.scenarios[0], { set: 'careful', seed: 3 }).played");
-        await report.Page.ClickAsync(".square[aria-label^='careful, seed 3:']");
+        await report.Page.ClickAsync(".square[aria-label^='careful (not in flow-go), seed 3:']");
         Assert.That(await report.Text("#command"),
             Does.StartWith("flowsim explain").And.Contain("--set careful --seed 3"));
 
@@ -85,7 +85,7 @@ public sealed class PictureInBrowserTests
         await report.Page.ClickAsync(".square:has(.diverged)");
         await report.Until("document.querySelector('#chapters code')");
         Assert.That(await report.Text("#chapters code"),
-            Does.Contain($"--set {diverged.Split(':')[0].Replace(", seed", " --seed")}"));
+            Does.Contain($"--set {diverged.Split(':')[0].Replace(" (not in flow-go), seed", " --seed")}"));
     }
 
     private Task<OpenReport> Open(string study) =>
