@@ -76,8 +76,8 @@ public sealed class FateCaseTests
         ScenarioResult result = Simulated("decides: [tx-seal-p99:during]", "duration: 200s",
             "nodes: { consensus: 4, collection: 4, execution: 2, verification: 3, access: 1 }",
             "upgrade: { images: [ { name: v1, version: 0.42.0 }, { name: v2, version: 0.42.1 } ], operators: "
-            + "{ downtime: 20s }, "
-            + "rollouts: [ { image: v2, from: 30s, of: { role: collection }, max-offline: 50%, wait-for: started } ] }");
+            + "{ downtime: 20s }, rollouts: [ { image: v2, from: 30s, of: { role: collection }, "
+            + "max-offline: 50%, wait-for: started } ] }");
         Assert.That(LossIn(result).Single().Evidence.Cause, Is.EqualTo("collection-nodes-stopped"));
         Assert.That(result.Find("tx-seal-p99:during", "base")!.Estimate!.Never?.Lost, Is.Positive);
     }
