@@ -22,7 +22,8 @@ public sealed class TodayTests
     [TestCase("", "base", "verifiers: like-execution", "does not state 'like-execution'")]
     [TestCase("# Not in flow-go: like-execution", "base", "verifiers: like-execution", null)]
     [TestCase("# Not in flow-go: like-execution", "base", "max-version: true", "does not state 'max-version'")]
-    [TestCase("# Not in flow-go: like-execution", "today", "verifiers: like-execution", "s/today adds 'like-execution'")]
+    [TestCase("# Not in flow-go: like-execution", "today", "verifiers: like-execution",
+        "s/today adds 'like-execution'")]
     public void An_unstated_addition_and_a_false_name_are_found(string head, string set, string keys, string? offence)
     {
         string text = $$"""

@@ -19,7 +19,7 @@ public sealed class FlowGoDefaultTests
 
     private static IEnumerable<string> Profiles() =>
         Directory.GetFiles(Path.Combine(Repository.Root, "Scenarios", "Profiles"), "*.yaml")
-            .Select(file => Path.GetFileNameWithoutExtension(file)).Order();
+            .Select(file => Path.GetFileNameWithoutExtension(file)).Order(StringComparer.Ordinal);
 
     [TestCaseSource(nameof(Profiles))]
     public void A_study_changes_only_its_waiting_and_its_operators(string profile)
