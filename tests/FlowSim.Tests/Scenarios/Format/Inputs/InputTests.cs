@@ -108,7 +108,7 @@ public sealed class InputTests
     [TestCase("verifier-restarts", "such as upgrade-study.verifier-restarts.before")]
     public void A_wrong_path_gets_its_position_and_the_nearest_one(string path, string advice) => Assert.That(
         () => Runs($"sweep: {{ {path}: [1s] }}"),
-        Throws.TypeOf<ScenarioException>().With.Message.StartsWith("s.yaml:15:14: ").And.Message.EndsWith(advice));
+        Throws.TypeOf<ScenarioException>().With.Message.StartsWith("s.yaml:16:14: ").And.Message.EndsWith(advice));
 
     [TestCase("sweep: { pipeline: { workload: { rate: [1, 2] } } }", "one of its keys, such as pipeline.")]
     [TestCase("sweep: { pipeline.workload.rate: 1..3 }", "as in [1, 3]")]

@@ -132,8 +132,8 @@ public sealed class StudyFormatTests
             "on 0.3% of chunks (verifiers share it)", "The bug affects only the window's blocks.",
             "restarts every 30 min and is restored from a backup every 1 h",
             "is 1 min to 6 min old.", "5 new nodes join", "a chance of 50%",
-            "Rollout: 3 waves from 382 s to 562 s, across an epoch switchover. ",
-            "Activation: height or view 728, planned for 583 s.",
+            "Rollout: 3 waves from 2978 s to 3158 s, across an epoch switchover. ",
+            "Activation: height or view 3973, planned for 3179 s.",
             "swap the software after 20 s. A restart takes 10 s.",
         ];
         Assert.That(facts.Where(fact => plan.ToString().Split(fact).Length != 2), Is.Empty, plan.ToString());
