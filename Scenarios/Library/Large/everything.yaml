@@ -12,7 +12,7 @@
 # ms on mainnet). The results do not carry over to a week-long epoch.
 #
 # Scale: mainnet's roles, but 40 consensus nodes; epochs of 2,000 views; one seed.
-# Digest (checked in CI): 57ccefe53d5c78b2092665e202d18aac
+# Digest (checked in CI): 52e06f4d206026f60cc5a69fc82fa70b
 format: 2
 scenarios:
   - name: everything
