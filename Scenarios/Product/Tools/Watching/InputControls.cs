@@ -223,7 +223,12 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
             (keys, value) => input.Put(keys, Yaml.List(value.Trim('[', ']')
                 .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))))
         {
-            Choices = [.. StrategySetup.All.Select(one => one.Name).Where(name => Fits(input, layers[^1], name))],
+            // A spork starts all nodes at once, so it has no orderings.
+            Choices =
+            [
+                .. StrategySetup.All.Where(one => !hasOrderings || one != StrategySetup.Spork)
+                    .Select(one => one.Name).Where(name => Fits(input, layers[^1], name)),
+            ],
             Caveat = _ => sets.Any(set => input.WrittenIn(set.Keys) is not null)
                 ? "A set that lists its own strategies keeps them."
                 : null,

@@ -104,7 +104,7 @@ internal sealed class PooledNightTests : AcceptedNight
                   strategies: [hcu]
                   change: { chunks-affected: 0.5% }
                   rollout: { roles: execution-and-verification, over: 1m }
-                  verifiers: by-operator
+                  verifier-restarts: { before: 5m, after: 5m }
                 expect: [ { metric: halted, max: 0 } ]
             """);
         Check("--accept", "first");
