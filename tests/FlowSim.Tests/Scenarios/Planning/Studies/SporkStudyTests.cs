@@ -1,7 +1,3 @@
-using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Report;
-using FlowSim.Analysis.Result;
-using FlowSim.Upgrades;
 using static FlowSim.Tests.Scenarios.Studies.SomeStudy;
 
 namespace FlowSim.Tests.Scenarios.Studies;
