@@ -248,6 +248,7 @@ scenarios:
     profile: mainnet-2025
     nodes: { consensus: 5, collection: 3, execution: 4, verification: 4, access: 2 }
     seeds: 1
+    processing: { load-state: 8s }   # keeps the runs short, so that some seeds have no restore
     upgrade-study:
       strategies: [hcu]
       change: { chunks-affected: 1%, bug: { chunks-affected: 0.3%, effect: crash } }

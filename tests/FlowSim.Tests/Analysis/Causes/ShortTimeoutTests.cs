@@ -29,7 +29,7 @@ public sealed class ShortTimeoutTests
         Assert.That(stall.Held.TotalSeconds, Is.GreaterThan(30));
     }
 
-    [TestCase("faults: [ { loss: 60%, during: 20s..200s } ]")]
+    [TestCase("network: { broadcast: direct }\n    faults: [ { loss: 60%, during: 20s..200s } ]")]
     [TestCase("faults: [ { slow-link: { extra: 5s }, during: 20s..200s } ]")]
     public void A_faulty_network_is_not_blamed_on_the_timeout(string key) => Assert.That(
         Run("", key).Disruptions!.Select(one => one.Obstacle.Cause),

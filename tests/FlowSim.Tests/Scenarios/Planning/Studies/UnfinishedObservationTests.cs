@@ -100,10 +100,11 @@ public sealed class UnfinishedObservationTests
     public void A_compressed_study_names_its_duration_in_real_time()
     {
         const string Study = "strategies: hcu, change: { bug: { chunks-affected: 0.0001% } }, "
-            + $"rollout: {{ waves: 1, over: 3h }}, restarts: {{ every: 3h, of: {One} }}, time-compression: 12, "
+            + $"rollout: {{ waves: 1, over: 3h }}, restarts: {{ every: 20m, of: {One} }}, time-compression: 12, "
             + StoppingVerifiers;
         string[] loading = ["pipeline: { workload: { rate: 0 }, switches: { ledger: in-process } }",
-            "processing: { load-state: 5m }", "seeds: 1..3"];
+            "processing: { load-state: 1m }", "seeds: 1..3"];
+        // The schedule waits for a longer loading by itself.
         ScenarioResult brief = Result(Study, loading);
         double seconds = Finding(brief)!.Evidence.Value!.Value;
         Assert.That(seconds, Is.GreaterThan(brief.Divergence!.Window.Until.TotalSeconds));

@@ -72,7 +72,7 @@ public sealed class DivergenceShrinkTests
         Assert.That(CommandLine.Run(["shrink", tiny.Scenario, "--to", tiny.PathOf("small.yaml")], said, said),
             Is.EqualTo(ExitCode.Ok), said.ToString());
         string text = File.ReadAllText(tiny.PathOf("small.yaml"));
-        Assert.That(text, Does.Contain("restore-backup").And.Contain("like-execution").And.Contain("execution: 2"));
+        Assert.That(text, Does.Contain("restore-backup").And.Contain("like-execution").And.Not.Contain("ledger"));
         using Tiny small = new(text);
         Assert.That(small.Run().Code, Is.EqualTo(ExitCode.ExpectationMissed));
         Assert.That(Answered.Of(small).Arm("base").Cases.Where(one => one.DivergedInWindow)

@@ -18,7 +18,7 @@ public sealed class PlantedBugTests
 
     [TestCase(1, """
         # To reproduce: flowsim run small.yaml
-        # invariant violated: views-have-evidence at 6.946652360 s: consensus-001, view 8: proposes with the
+        # invariant violated: views-have-evidence at 6.947652360 s: consensus-001, view 8: proposes with the
         # QC of view 6, but it has neither the QC nor the TC of the previous view
         format: 2
         scenarios:
@@ -34,7 +34,7 @@ public sealed class PlantedBugTests
         """)]
     [TestCase(3, """
         # To reproduce: flowsim run small.yaml
-        # invariant violated: views-have-evidence at 7.359820922 s: consensus-004, view 9: proposes with the
+        # invariant violated: views-have-evidence at 7.368356922 s: consensus-004, view 9: proposes with the
         # QC of view 5, but it has neither the QC nor the TC of the previous view
         format: 2
         scenarios:
