@@ -77,8 +77,8 @@ public sealed class RunbookRemedyTests
     [Test, Long]
     public void Each_step_ends_on_all_nodes_before_the_next_begins()
     {
-        RunbookWorld world =
-            OfStudy($"{Early}, operators: {{ swap-delay: {{ lognormal: {{ median: 10s, sigma: 0.5 }} }} }}");
+        RunbookWorld world = OfStudy($"{Early}, verifiers: like-execution, "
+            + "operators: { swap-delay: { lognormal: { median: 10s, sigma: 0.5 } } }");
         TraceEvent[] repair = [.. world.Deeds.SkipWhile(entry => entry.Notice is not Notice.Diagnosed)];
         SimTime[] When(Remedy what) =>
             [.. repair.Where(entry => entry.Notice == new Notice.Mended(what)).Select(entry => entry.At)];

@@ -11,7 +11,7 @@ public sealed class SystemChunkTests
     [Test, Long]
     public void An_early_verifier_refuses_exactly_the_old_system_chunks_and_alone_diverges()
     {
-        PlannedRun run = Runs($"{Study}, early: {{ verification: 1, before: 30s }}")[0];
+        PlannedRun run = Runs($"{Study}, early: {{ verification: 1, before: 30s }}, verifiers: like-execution")[0];
         (List<TraceEvent> trace, RunObserver observer) = ([], new(default, run.Spec, 0));
         Measurement measured = observer.Measure(
             Simulation.Run(run.Spec, [.. OracleCatalogue.All(run.Spec), observer, new Listener(trace.Add)]));

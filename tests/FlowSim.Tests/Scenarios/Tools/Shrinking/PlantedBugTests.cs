@@ -42,7 +42,7 @@ public sealed class PlantedBugTests
             question: Why does world-3 in s.yaml fail with set shipped and seed 4?
             profile: mainnet-2024
             nodes: { consensus: 4, collection: 0, execution: 0, verification: 0, access: 0 }
-            faults: [ { partition: [ { region: us-east-1 }, rest ], during: 0s..2s } ]
+            faults: [ { partition: [ { region: us-east-1 }, rest ], during: 0s..4s } ]
             seeds: [4]
             duration: { time: 10s }
             sets: [ { name: shipped } ]
