@@ -99,12 +99,12 @@ public sealed class UnfinishedObservationTests
     [Test, Long]
     public void A_compressed_study_names_its_duration_in_real_time()
     {
-        const string Study = "strategies: hcu, change: { bug: { chunks-affected: 0.0001% }, start-up: 3m }, "
-            + $"rollout: {{ waves: 1, over: 3h }}, restarts: {{ every: 1h, of: {One} }}, time-compression: 12, "
+        const string Study = "strategies: hcu, change: { bug: { chunks-affected: 0.0001% } }, "
+            + $"rollout: {{ waves: 1, over: 3h }}, restarts: {{ every: 3h, of: {One} }}, time-compression: 12, "
             + StoppingVerifiers;
+        // The schedule waits for the loading, but these slow nodes then need longer to catch up.
         string[] loading = ["pipeline: { workload: { rate: 0 }, switches: { ledger: in-process } }",
-            "processing: { load-state: 1m }", "seeds: 1..3"];
-        // The schedule waits for a long loading by itself, but not for a start-up.
+            "processing: { load-state: 5m, execute-block: 600ms }", "seeds: 1..3"];
         ScenarioResult brief = Result(Study, loading);
         double seconds = Finding(brief)!.Evidence.Value!.Value;
         Assert.That(seconds, Is.GreaterThan(brief.Divergence!.Window.Until.TotalSeconds));
