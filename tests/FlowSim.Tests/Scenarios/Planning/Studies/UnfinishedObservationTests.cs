@@ -97,19 +97,17 @@ public sealed class UnfinishedObservationTests
     }
 
     [Test, Long]
-    public void A_compressed_study_names_its_duration_in_real_time()
+    public void A_compressed_study_waits_for_its_last_loading()
     {
         const string Study = "strategies: hcu, change: { bug: { chunks-affected: 0.0001% } }, "
             + $"rollout: {{ waves: 1, over: 3h }}, restarts: {{ every: 3h, of: {One} }}, time-compression: 12, "
             + StoppingVerifiers;
-        // The schedule waits for the loading, but these slow nodes then need longer to catch up.
         string[] loading = ["pipeline: { workload: { rate: 0 }, switches: { ledger: in-process } }",
-            "processing: { load-state: 5m, execute-block: 600ms }", "seeds: 1..3"];
-        ScenarioResult brief = Result(Study, loading);
-        double seconds = Finding(brief)!.Evidence.Value!.Value;
-        Assert.That(seconds, Is.GreaterThan(brief.Divergence!.Window.Until.TotalSeconds));
-        Assert.That(brief.TimeCompression!.Factor, Is.GreaterThan(10));
-        Assert.That(Finding(Result(Study, [.. loading, $"duration: {seconds}s"])), Is.Null);
+            "processing: { load-state: 5m }", "seeds: 1..3"];
+        ScenarioResult result = Result(Study, loading);
+        Assert.That(result.TimeCompression!.Factor, Is.GreaterThan(10));
+        Assert.That(result.Divergence!.Arms[0].Of(Role.Execution)!.Of(CaseKind.Restart), Is.Not.Null);
+        Assert.That(Finding(result), Is.Null);
     }
 
     [Test]
