@@ -14,6 +14,8 @@ internal enum BoundVerdict : byte
 /// <summary>Why a bound cannot be judged. Of several causes, the first in this order is reported.</summary>
 internal enum UnknownCause : byte
 {
+    /// <summary>The bound limits only the better side of a change, or has a percentage with two meanings.</summary>
+    Ambiguous,
     Violation,
     Fork,
 
@@ -36,6 +38,9 @@ internal enum UnknownCause : byte
     /// <summary>The run has too few undisturbed views since its start, or its last change of parameters.</summary>
     UnjudgedSchedule,
     Compression,
+
+    /// <summary>Gossip needs more than the uplink, so latencies are lower bounds.</summary>
+    ExceededUplink,
 
     /// <summary>The backups that nodes restore are older than the run's chain.</summary>
     OlderBackups,

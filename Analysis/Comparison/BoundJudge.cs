@@ -21,6 +21,7 @@ internal sealed record BoundJudge(bool IsExpectation)
     /// <param name="reference">The same for the reference set's run, if the bound has <c>than</c>.</param>
     public RunCheck Judge(SetLimit bound, RunKey key, Measurement? run, Measurement? reference = null)
     {
+        if (bound.Warnings is not []) return new(key, run, new(null, UnknownCause.Ambiguous), BoundVerdict.Unknown);
         BoundValue found = ValueOf(bound, run);
         if (bound.Than is not null)
         {
@@ -37,6 +38,7 @@ internal sealed record BoundJudge(bool IsExpectation)
     public SetCheck Judge(SetLimit bound, string set, RunsThere there)
     {
         SetCheck check = new(bound, set, there.Condition, RunsOf(bound, set, there));
+        if (bound.Warnings is not []) return check with { Cause = UnknownCause.Ambiguous };
         if (check.Runs.Count == 0)
             return check with { Cause = bound.Than is null ? UnknownCause.NotMeasured : UnknownCause.NoReference };
 
@@ -171,12 +173,13 @@ internal sealed record BoundJudge(bool IsExpectation)
     private bool MustMiss(SetLimit bound) =>
         bound.Limit.Max is not null && (bound.Limit.Min is null || (IsExpectation && bound.Than is null));
 
-    /// <summary>An expectation on single runs takes an upgrade's counts as they were observed. A statistic must allow
-    /// for what a halt prevented, or a set would gain by halting.</summary>
+    /// <summary>An expectation on single runs takes an upgrade's counts as they were observed, unless a halt that
+    /// it does not allow cut them short. A statistic must allow for any halt, or a set would gain by halting.</summary>
     private Bounded? Read(SetLimit bound, Measurement run)
     {
         Limit limit = bound.Limit;
-        if (IsExpectation && bound.Than is null) return limit.ValueOf(run);
+        bool isCutShort = !MayHalt && CensoredValues.IsHalted(run);
+        if (IsExpectation && bound.Than is null && !isCutShort) return limit.ValueOf(run);
         return CensoredValues.Find(limit.Judged(run), limit.Metric.Name);
     }
 
@@ -208,6 +211,7 @@ internal sealed record BoundJudge(bool IsExpectation)
     {
         if (run.ForkedSince is not null) return UnknownCause.Fork;
         if (Harm.EndsHalted(run) || CensoredValues.IsHalted(run)) return UnknownCause.Halt;
+        if (UplinkOverload.Understates(run, metric.Name)) return UnknownCause.ExceededUplink;
         if (Recovery.NeverEnds(metric.Name, run)) return UnknownCause.NeverSettles;
         bool isStall = metric == WindowMetrics.FinalizationStall && run.Clock is not null;
         return isStall || run.IsBiased(metric.Name) ? UnknownCause.Compression : null;

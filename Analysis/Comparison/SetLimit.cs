@@ -24,6 +24,9 @@ internal sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string>
     /// <summary>Whether the difference from <see cref="Than"/> is a share of that set's value.</summary>
     internal bool IsRelative { get; init; }
 
+    /// <summary>Why the bound is ambiguous; empty if it is not.</summary>
+    internal IReadOnlyList<BoundWarning> Warnings { get; init; } = [];
+
     /// <summary>The metric, in the unit of the bound.</summary>
     internal MetricDefinition Quantity =>
         IsRelative ? Limit.Metric with { Unit = "share", Decimals = 4 } : Limit.Metric;

@@ -1,11 +1,11 @@
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>The stages whose backlog can grow, in the pipeline's order. Records and result.json have the names.
-/// </summary>
-internal enum LoadedStage : byte { Collection, Inclusion, Execution, Receipts, Verification }
+/// <summary>The stages whose backlog can grow, in the pipeline's order, and the gossip that they all use. Records
+/// and result.json have the names.</summary>
+internal enum LoadedStage : byte { Collection, Inclusion, Execution, Receipts, Verification, Gossip }
 
 /// <summary>What the rates of an overload count. Records and result.json have the names.</summary>
-internal enum WorkUnit : byte { Transactions, Collections, Blocks, Receipts, Chunks }
+internal enum WorkUnit : byte { Transactions, Collections, Blocks, Receipts, Chunks, Megabits }
 
 /// <summary>A period in which a stage worked at its limit, and its backlog still grew.</summary>
 /// <param name="Cause">What the backlog waited for.</param>

@@ -153,4 +153,7 @@ internal enum StallCause : byte
     /// <summary>An invalid version beacon failed the system transaction, which therefore prepared no epoch in time.
     /// </summary>
     InvalidVersionBeacon,
+
+    /// <summary>Relaying gossip needs more bandwidth than the nodes have.</summary>
+    ExceededUplink,
 }

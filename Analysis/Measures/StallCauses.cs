@@ -163,6 +163,7 @@ internal static class StallCauses
             StallCause.SlowChunkData =>
                 new("chunk workers that wait for chunk data", "each chunk worker waited for its chunk data"),
             StallCause.SlowVerification => new("slow verification", "all chunk workers were busy verifying"),
+            StallCause.ExceededUplink => new("an exceeded uplink", "relayed messages exceeded the uplink"),
             StallCause.FullTransactionPool => Full("transaction pools", "tx-limit"),
             StallCause.FullGuaranteePool => Full("guarantee pools", "guarantee-limit"),
             StallCause.RefusedSubmissions => new("refused submissions", "no collection node accepted them"),

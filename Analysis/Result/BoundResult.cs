@@ -44,8 +44,8 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
     /// <summary>The number of runs or pairs.</summary>
     public int Runs => Check.Runs.Count;
 
-    /// <summary>The same for all sets and conditions of an entry. They do not affect the verdict.</summary>
-    public IReadOnlyList<BoundWarning> Warnings { get; init; } = [];
+    /// <summary>The same for all sets and conditions of an entry. With any, the verdict is unknown.</summary>
+    public IReadOnlyList<BoundWarning> Warnings => Check.Bound.Warnings;
 
     internal SetCheck Check { get; init; } = null!;
 

@@ -5,9 +5,6 @@ namespace FlowSim.Analysis.Result;
 /// <param name="Sentence">What is wrong, and what to write instead.</param>
 internal sealed record PlanCaveat(string Cause, string Sentence)
 {
-    /// <summary>The cause of a caveat on one expectation that the selected variant leaves unjudged.</summary>
-    public const string SkippedExpectation = "skipped-expectation";
-
     /// <summary>The condition or challenge that has it; null for the base case.</summary>
     public string? Condition { get; init; }
 }

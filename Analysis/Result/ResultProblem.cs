@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>What went wrong, in order of gravity.</summary>
+/// <summary>What went wrong. The numbers are released, so new kinds come last.</summary>
 public enum ProblemKind
 {
     /// <summary>FlowSim violated an invariant or was not reproducible.</summary>
@@ -69,6 +69,9 @@ public enum ProblemKind
 
     /// <summary>Nodes refused a live change, as it conflicts with another of their settings.</summary>
     ChangeRefused,
+
+    /// <summary>An incorrect result was sealed, which the scenario does not allow.</summary>
+    IncorrectSeal,
 }
 
 /// <summary>One kind of failure in the runs of one set under one condition.</summary>

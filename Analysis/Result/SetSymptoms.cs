@@ -36,13 +36,7 @@ internal static class SetSymptoms
             result.SymptomsOf(set).Where(one => !one.Symptom.IsImplied && !result.AllSetsHave(one));
 
         /// <summary>Whether a set that ranks first may be called best, or better than another.</summary>
-        public bool MayBeBest(string set) =>
-            !result.AvoidableSymptomsOf(set).Any() && !result.LosesMore(set) && !result.NeedsMoreUplink(set);
-
-        /// <summary>Whether a set's gossip exceeds its uplink, unlike a rival's. Its latency is then too low.</summary>
-        public bool NeedsMoreUplink(string set) => result.SamplesOf(set).Where(ExceedsUplink).Any(own =>
-            result.Samples.Any(rival => rival.Scope.Condition == own.Scope.Condition && !ExceedsUplink(rival)
-                && IsRival(result, rival.Scope.Set, set)));
+        public bool MayBeBest(string set) => !result.AvoidableSymptomsOf(set).Any() && !result.LosesMore(set);
 
         /// <summary>Whether more of a set's transactions are refused or lost than of a rival that one could choose
         /// instead. That relieves its later stages.</summary>
@@ -84,8 +78,6 @@ internal static class SetSymptoms
     private static bool EndsStuck(Measurement run) => RunStalls.Of(run).Any(stall => stall.IsOpen && stall.IsOutage)
         || (run.Disruptions ?? []).Any(one =>
             one is { Of: StalledStage.Clients, During.Until: null } && one.Held.TotalSeconds >= RunStall.Minute);
-
-    private static bool ExceedsUplink(ScopedRuns sample) => sample.Runs.Any(run => run.ExceededUplink is not null);
 
     private static bool Rivals(SharedSymptom one, SharedSymptom other) => one.Kind == other.Kind
         && 2L * one.Each.Count * other.OfRuns > (long)other.Each.Count * one.OfRuns

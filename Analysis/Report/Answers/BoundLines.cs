@@ -2,13 +2,12 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The Bounds of an answer: a row for each verdict and warning of each expectation or limit.</summary>
+/// <summary>The Bounds of an answer: a row for each verdict of each expectation or limit.</summary>
 internal static class BoundLines
 {
     /// <param name="result">The result, with the labels of its arms.</param>
     public static IEnumerable<LabelledLine> Of(ScenarioResult result) =>
-        result.Bounds.GroupBy(one => (one.Key, one.Entry)).SelectMany(bound => Verdicts(result, bound)
-            .Concat(bound.First().Warnings.Select(one => new LabelledLine("warning", one.Message))));
+        result.Bounds.GroupBy(one => (one.Key, one.Entry)).SelectMany(bound => Verdicts(result, bound));
 
     private static IEnumerable<LabelledLine> Verdicts(ScenarioResult result, IEnumerable<BoundResult> bound) =>
         from alike in bound.GroupBy(one => one.Set).Select(Worst)

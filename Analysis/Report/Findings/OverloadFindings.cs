@@ -19,7 +19,7 @@ internal static class OverloadFindings
             {
                 Occurrence found = OfStage(sample, stage.ToDictionary());
                 Occurrence? trend = trends.Find(one => result.AsSampled(one.Scope) == sample.Scope
-                    && one.Evidence.Metric?.Equals(found.Evidence.Metric) != false);
+                    && found.Evidence.Metric is { } load && one.Evidence.Metric?.Equals(load) != false);
                 if (trend is not null) trends.Remove(trend);
                 yield return trend is null ? found : WithTrend(found, trend);
             }
@@ -47,6 +47,9 @@ internal static class OverloadFindings
     public static Prose? Overloaded(Occurrence[] some)
     {
         if (some.Any(one => one.Overload is null)) return null;
+        if (some.MaxBy(one => one.Overload!.Load)!.Overload is { Stage: LoadedStage.Gossip } gossip
+            && some.All(one => one.Overload!.Stage is LoadedStage.Gossip))
+            return Prose.Say($"{OverloadText.Clause([gossip])} ({OverloadText.Rates(gossip)})");
         Prose[] capacities = [.. some.Select(one => (Prose)OverloadText.Capacity(one.Overload!)).Distinct()];
         return OverloadText.Clause(some.Select(one => one.Overload!))
             + (capacities is [var only] ? Prose.Say($" (capacity {only})") : "");
@@ -57,7 +60,7 @@ internal static class OverloadFindings
         Overload middle = byRun.Values.OrderBy(one => one.Load).ElementAt(byRun.Count / 2);
         FindingEvidence evidence = new(byRun.Count, sample.Runs.Count)
         {
-            Metric = Overloads.MetricOf(middle.Stage).Name,
+            Metric = middle.Stage is LoadedStage.Gossip ? null : Overloads.MetricOf(middle.Stage).Name,
             Value = middle.Load,
         };
         return new Occurrence(sample.Scope, evidence)

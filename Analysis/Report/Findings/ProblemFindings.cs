@@ -41,6 +41,19 @@ internal static class ProblemFindings
         : UpgradeFindings.InArms(result, arm => arm.ForkedRuns, (arm, one) =>
             one with { Evidence = one.Evidence with { OfRuns = arm.Runs + arm.ForkedRuns } });
 
+    /// <summary>All incorrect seals, of which only those that fail the job are problems.</summary>
+    public static IEnumerable<Occurrence> IncorrectSeals(ScenarioResult result)
+    {
+        ResultProblem[] failing = [.. Where(result, ProblemKind.IncorrectSeal)];
+        Occurrence[] found = [.. SymptomFindings.Of(SymptomKind.IncorrectSeal, UpgradeFindings.IncorrectSeals)(result)];
+        if (found is []) return failing.Select(Of);
+        return found.Select(seal =>
+            Fails(result.AsSampled(seal.Scope)) ? seal with { Status = ResultStatus.CheckFailed } : seal);
+
+        bool Fails(FindingScope scope) =>
+            failing.Any(problem => (problem.Set ?? scope.Set, problem.Condition) == (scope.Set, scope.Condition));
+    }
+
     public static IEnumerable<Occurrence> MissedExpectations(ScenarioResult result) =>
         from problem in Where(result, ProblemKind.ExpectationMissed)
         let label = $"The expectation {BoundOf(problem)} "

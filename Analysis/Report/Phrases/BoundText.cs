@@ -41,6 +41,7 @@ internal static class BoundText
     public static string? Reason(BoundResult bound)
     {
         if (bound.Cause is not { } cause) return null;
+        if (bound.Warnings is [_, ..] warnings) return string.Join(", and ", warnings.Select(flaw => flaw.Reason));
         if (bound.Check.IsCancelled)
         {
             string what = bound.Condition is JudgedThere.Calm ? "variant" : "condition";
@@ -53,6 +54,7 @@ internal static class BoundText
 
     public static string Reason(UnknownCause cause) => cause switch
     {
+        UnknownCause.Ambiguous => "the bound is ambiguous",
         UnknownCause.Violation => "an invariant was violated",
         UnknownCause.Fork => "the chain forked",
         UnknownCause.NoReference => "the reference set has no run with these seeds",
@@ -63,6 +65,7 @@ internal static class BoundText
         UnknownCause.UnfinishedRollout => "the rollout was unfinished",
         UnknownCause.UnjudgedSchedule => "too few undisturbed views to judge the schedule",
         UnknownCause.Compression => "time compression hides the value",
+        UnknownCause.ExceededUplink => "gossip exceeded the uplink",
         UnknownCause.OlderBackups => "the backups are older than the run",
         UnknownCause.NotMeasured => "not measured",
         UnknownCause.ZeroReference => "the reference's value is 0",
@@ -79,6 +82,7 @@ internal static class BoundText
     /// <summary>How to get the value of an unknown bound.</summary>
     public static string Remedy(BoundResult bound) => bound switch
     {
+        { Warnings: [var first, ..] } => first.Remedy,
         { Requires: { } need } => $"the metric requires {need}, so add that, or give the bound a 'set' that has it",
         { Check.IsCancelled: true } => "remove the set's own value, or narrow the bound with 'set' or 'in'",
         { Cause: UnknownCause.UnfinishedRollout } when bound.Check.Runs.Any(run => run.AwaitsLaggingNode) =>
@@ -101,6 +105,7 @@ internal static class BoundText
         UnknownCause.UnfinishedRollout => "lengthen the runs, until the rollout is over",
         UnknownCause.UnjudgedSchedule => "run for 100 views after the last change or fault, and any catching up",
         UnknownCause.Compression => CompressionText.Remedy,
+        UnknownCause.ExceededUplink => "raise 'uplink', or lower the load",
         UnknownCause.OlderBackups =>
             "write younger backups, or let time be compressed further; 'flowsim plan' says what limits the factor",
         UnknownCause.NotMeasured => "lengthen the runs, until they include what the metric measures",

@@ -97,6 +97,7 @@ internal static class LimitText
             + $"{MetricFormatter.Under(limit.Condition, result, limit.Metric)}: "
             + (limit.Symptoms.Count > 0 ? SymptomText.Clauses(limit.Symptoms)
                 : limit is { State: LimitState.Broken, Estimate: null } ? BoundText.Reason(UnknownCause.ZeroReference)
+                : limit.Source?.Warnings is [var flaw, ..] ? flaw.Reason
                 : limit.Estimate is not { } value ? "not measured"
                 : format.Text(value) + (format.Interval(value) is { } interval ? Say($" ({interval})")
                     : value.Censoring is Bound.None ? "" : " (runs halted or ended first)")) + ".";

@@ -10,8 +10,6 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The size of a study's networks, over all its sets and conditions.</summary>
 internal static class NetworkText
 {
-    private static readonly Notation Megabits = Notation.TwoDigits(" Mbit/s", scale: 1e-6);
-
     public const string SlowerIsNoGain = "A lower finality latency on a slower network is no gain: leaders fill "
         + "their blocks later, and the way from and to the client is not counted.";
 
@@ -41,13 +39,6 @@ internal static class NetworkText
             return least == most ? Invariant($"{most}") : Invariant($"{least} to {most}");
         }
     }
-
-    /// <summary>A lower bound, as a faster uplink lets the network send more.</summary>
-    public static Prose UplinkNeed(long bitsPerSecond) =>
-        "nodes need at least " + Megabits.Text(RoundedUp(bitsPerSecond));
-
-    /// <summary>Rounds up to two digits, so that a need never reads as if the uplink met it.</summary>
-    private static long RoundedUp(long rate) => rate < 100 ? rate : 10 * RoundedUp((rate + 9) / 10);
 
     /// <summary>What happens to the messages of a fault.</summary>
     public static string EffectOf(LinkFault fault) => fault.Describe(share => Notation.Written.Text(share).Text);

@@ -31,6 +31,8 @@ internal static class OverloadText
         double finest = Math.Min(one.Capacity / 10, one.Offered - one.Capacity);
         var rate = Notation.WithDecimals((int)Math.Clamp(-Math.Floor(Math.Log10(finest)), 0, MostDecimals), "");
         (Prose capacity, Prose offered) = (rate.Text(one.Capacity), rate.Text(one.Offered));
+        // A faster uplink would let the network send more.
+        if (one.Stage is LoadedStage.Gossip) return $"nodes need at least {offered} Mbit/s, and have {capacity}";
         return $"{offered} {NameOf(one.Unit)} per second reached it, and its capacity is {capacity}";
     }
 

@@ -277,9 +277,6 @@ internal sealed partial class TroubleChapters(
         if (run.Oversized is { } message)
             yield return new Chapter(message.Since, ChapterKind.Trouble,
                 $"A node cannot publish {GossipText.Oversized(message.Kind, message.Bytes)}.");
-        if (run.ExceededUplink is { } rate)
-            yield return new Chapter(rate.Since, ChapterKind.Trouble,
-                $"Gossip exceeds the uplink: {NetworkText.UplinkNeed(rate.BitsPerSecond).Text}.");
         ChainHeights? heights = run.Divergence?.Heights;
         if (FirstIncorrectSeal is var (at, wrong))
             yield return Sealed(at, wrong, "with an incorrect result");

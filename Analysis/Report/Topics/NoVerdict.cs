@@ -20,7 +20,7 @@ internal enum OpenReason : byte
     CannotDiffer,
 
     // Something speaks against the set that is ahead.
-    StallsLonger, SuspectedLoss, FailsMore, LosesMore, AvoidableProblem, ExceededUplink, IncompletePlan,
+    StallsLonger, SuspectedLoss, FailsMore, LosesMore, AvoidableProblem, IncompletePlan,
     EndlessLeader, CensoredLeader, SettlesLater,
 
     // Only the speed of the networks differs.
@@ -83,7 +83,6 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
     {
         if (result.LosesMore(set)) return new(LosesMore, null, set);
         if (result.AvoidableSymptomsOf(set).Any()) return new(AvoidableProblem, null, set);
-        if (result.NeedsMoreUplink(set)) return new(ExceededUplink, null, set);
         if (result.Divergence is { } rates)
         {
             bool skipsActions = rates.Arms.Any(arm => arm.Set == set && arm.RunsWithSkippedAction.Count > 0);

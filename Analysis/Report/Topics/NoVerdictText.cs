@@ -107,7 +107,6 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
         FailsMore => ("its upgrade fails more often", null),
         LosesMore => ("loses more transactions than another set", null),
         AvoidableProblem => (Avoided(result.AvoidableSymptomsOf(why.Sets[0]).First()), null),
-        ExceededUplink => ("has a problem that another set avoids: an exceeded uplink", null),
         IncompletePlan => ("did not complete its plan in every run", null),
         EndlessLeader => ("loses too many transactions for a full comparison", null),
         CensoredLeader => ("its runs ended too early for a full comparison", null),

@@ -12,7 +12,7 @@ namespace FlowSim.Scenarios.Running;
 internal sealed class BoundEvaluation(OnRecord records)
 {
     /// <summary>Every bound in each set and condition that has runs, the expectations first.</summary>
-    public IReadOnlyList<BoundResult> All => [.. Shown.Concat(InOrder(Limits)).Select(WithWarnings)];
+    public IReadOnlyList<BoundResult> All => [.. Shown, .. InOrder(Limits)];
 
     /// <summary>The messages on the expectations that the command's own runs do not meet.</summary>
     public IReadOnlyList<string> Complaints => StatusOfMiss is ResultStatus.Ok ? [] :
@@ -46,7 +46,7 @@ internal sealed class BoundEvaluation(OnRecord records)
         let bound = entry.Item.AsSetLimit
         from set in SetsJudgedBy(bound, there)
         let runs = bound.ReferenceOf(set) is { } than && paired is not null ? paired(than) : there
-        let check = Expected.JudgeOf(scenario).Judge(bound, set, runs)
+        let check = Expected.JudgeOf(scenario, set).Judge(bound, set, runs)
         select new BoundResult(BoundKey.Expect, entry.Index) { Check = check };
 
     /// <summary>A problem for each expectation, set and condition that is not met.</summary>
@@ -73,12 +73,6 @@ internal sealed class BoundEvaluation(OnRecord records)
         .. records.In(records.Scenario.Conditions).Prepend(records).SelectMany(judge, WithRequirement)
             .OrderBy(bound => bound.Entry),
     ];
-
-    private BoundResult WithWarnings(BoundResult bound) => bound with
-    {
-        Warnings = [.. records.Scenario.BoundWarnings.Value
-            .Where(one => (one.Key, one.Entry) == (bound.Key, bound.Entry))],
-    };
 
     private static BoundResult WithRequirement(OnRecord there, BoundResult bound)
     {

@@ -169,8 +169,8 @@ internal static class Evaluation
             Samples = [.. runs.Samples],
             OverriddenConditions = [.. runs.Cancelled],
             Unchanged = UnchangedSearch.Of(runs),
-            Caveats = [.. PlanCaveats.OfSelection(scenario), .. PlanCaveats.Of(byCondition
-                .Concat(runs.In(scenario.Challenge)).Select(variant => variant.Completed.Select(run => run.Run)))],
+            Caveats = PlanCaveats.Of(byCondition.Concat(runs.In(scenario.Challenge))
+                .Select(variant => variant.Completed.Select(run => run.Run))),
             IdleKeys = scenario.IdleKeys?.Value ?? [],
             IgnoredFlags = [.. scenario.IgnoredFlags.Concat(runs.Others.SelectMany(
                 variant => variant.Scenario.IgnoredFlags.Except(scenario.IgnoredFlags),

@@ -23,7 +23,7 @@ internal static class ProblemSearch
             .Concat((bounds ?? new BoundEvaluation(records)).Problems()).OrderBy(problem => problem.Kind),
     ];
 
-    /// <summary>Finds violations, forks and halts per parameter set. A map or grid scenario pools its sets.</summary>
+    /// <summary>Finds violations, forks, halts and incorrect seals per set. A map or grid pools its sets.</summary>
     /// <param name="runs">The scenario's runs that have a result.</param>
     /// <param name="broken">The set and message of each run that violated an invariant.</param>
     /// <param name="asked">The runs that affect the exit code.</param>
@@ -53,12 +53,23 @@ internal static class ProblemSearch
                 yield return Timed(kind.Key, [.. kind.Select(halt => halt.Since)], all) with
                 {
                     Set = set,
-                    Status = StatusOf(BrokenChains.IsMissed(scenario, halted)),
-                    IsUnselected = !BrokenChains.IsMissed(scenario, [.. halted.Where(run => keys.Contains(run.Key))]),
+                    Status = StatusOf(BrokenChains.FailByHalt(scenario, halted)),
+                    IsUnselected =
+                        !BrokenChains.FailByHalt(scenario, [.. halted.Where(run => keys.Contains(run.Key))]),
                     Detail = DetailOf(scenario, kind.Key, halted),
                     UnreadableMessages = kind.Key is ProblemKind.Fork ? null : Any(halted.Sum(RunHalt.UnreadableIn)),
                 };
             }
+
+            RunKey[] incorrect =
+                [.. bySet[set].Where(run => BrokenChains.FailsBySeal(scenario, run)).Select(run => run.Key)];
+            if (incorrect is []) continue;
+            yield return new ResultProblem(ProblemKind.IncorrectSeal, incorrect.Length, all)
+            {
+                Set = set,
+                Status = ResultStatus.CheckFailed,
+                IsUnselected = !incorrect.Any(keys.Contains),
+            };
         }
     }
 
@@ -126,7 +137,7 @@ internal static class ProblemSearch
             .. OfGossip(records), .. OfDivergence(records), .. new UnfinishedSearch(records, divergence).Problems(),
             .. OverloadSearch.Of(records, arms), .. LiveChangeSearch.Of(records),
             .. chains.Where(problem => problem.Kind is ProblemKind.ProtocolViolation or ProblemKind.Fork
-                || !arms.Any(arm => problem.Set is null || arm.Set == problem.Set)),
+                or ProblemKind.IncorrectSeal || !arms.Any(arm => problem.Set is null || arm.Set == problem.Set)),
         ];
     }
 
@@ -176,7 +187,8 @@ internal static class ProblemSearch
     private static IEnumerable<ResultProblem> OfArm(OnRecord records, DivergenceArm arm) =>
         from halts in arm.Halts.GroupBy(halt => KindOf(halt.Kind))
         let failing = records.Measured.Where(run => run.Key.Set == arm.Set
-            && halts.Any(halt => halt.Seed == run.Key.Seed) && BrokenChains.IsMissed(records.Scenario, [run])).ToArray()
+            && halts.Any(halt => halt.Seed == run.Key.Seed) && BrokenChains.FailByHalt(records.Scenario, [run]))
+            .ToArray()
         select Timed(halts.Key, [.. halts.Select(halt => halt.Since)], arm.Runs) with
         {
             Set = arm.Set,

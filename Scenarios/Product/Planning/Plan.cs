@@ -244,10 +244,6 @@ internal sealed record Selection(string? Scenario, string? Set, ulong? Seed)
     /// <summary>Keeps only the scenarios with this tag; null for all.</summary>
     public string? Tag { get; init; }
 
-    /// <summary>Whether an expectation without <c>in</c> stays in the base case, even if a condition is selected.
-    /// </summary>
-    internal bool JudgesBaseCase { get; init; }
-
     internal bool HasAllScenarios => Scenario is null && Tag is null;
 
     /// <summary>Whether runs of a scenario may match.</summary>

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 
@@ -113,11 +114,11 @@ internal sealed class ScenarioResolver(Closure files, int format)
             HasBareSeed = written.HasBareSeed,
             Length = written.Length,
             WarmupViews = written.WarmupViews ?? UsualWarmup.Of(written, upgrade, protocol, sets, pipeline),
-            Expectations = written.Expectations,
+            Expectations = ResolveExpectations(written),
             Format = format,
             MayHalt = written.MayHalt,
             Decides = written.Decides,
-            Limits = written.Limits,
+            Limits = AmbiguousBound.Mark(written.Limits),
             Criteria = written.Criteria with
             {
                 Committees = committees,
@@ -133,6 +134,16 @@ internal sealed class ScenarioResolver(Closure files, int format)
         Check(scenario, written);
         return written.Expanded is null ? scenario : ScenarioPremises.Described(scenario, written.Expanded.Details);
     }
+
+    /// <summary>An expected downtime is a weighted sum, so its bound judges one of the terms only if it names that.
+    /// </summary>
+    private static Expectation[] ResolveExpectations(WrittenScenario written) =>
+    [
+        .. from bound in AmbiguousBound.Mark([.. written.Expectations.Select(expected => expected.Written!)])
+           let isOfSum = bound.Limit.Metric == WindowMetrics.Downtime && !bound.HasConditions
+           let terms = Chances.Of(written.Conditions).All.Select(chance => chance.Condition)
+           select Expectation.Of(bound) with { NotIn = isOfSum ? [.. terms] : [] },
+    ];
 
     /// <summary>Notes on what was probably not meant as it was written.</summary>
     private IEnumerable<string> FindNotes(WrittenScenario written, WrittenScenario unexpanded) =>

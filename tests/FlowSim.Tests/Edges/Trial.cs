@@ -67,7 +67,8 @@ internal sealed record Trial(int? Code, string Says)
         CompareCsv.Write(TextWriter.Null, judged);
         RunsCsv.Write(TextWriter.Null, measured);
         ViewsCsv.Write(TextWriter.Null, measured);
-        return BrokenChains.IsMissed(scenario, measured)
+        return BrokenChains.FailByHalt(scenario, measured)
+            || measured.Any(run => BrokenChains.FailsBySeal(scenario, run))
             || (scenario.Grid is null && Expected.Missed(scenario, measured).Count > 0);
     }
 

@@ -52,9 +52,6 @@ public sealed record Scenario
     /// <summary>The notes on an <c>upgrade-study</c> that change what its answer means.</summary>
     internal IReadOnlyList<Analysis.Result.PlanCaveat> Caveats { get; init; } = [];
 
-    /// <summary>The warnings on its bounds, for a command that is about this variant.</summary>
-    internal Lazy<IReadOnlyList<Analysis.Result.BoundWarning>> BoundWarnings { get; init; } = new([]);
-
     /// <summary>Sentences on the pasted flags that matter, and are not simulated.</summary>
     internal IReadOnlyList<string> IgnoredFlags { get; init; } = [];
 
@@ -255,7 +252,7 @@ public sealed record Scenario
 
     internal int Format { get; init; }
 
-    /// <summary>Whether a permanent halt is an acceptable result.</summary>
+    /// <summary>Whether a permanent halt and an incorrect seal are acceptable results.</summary>
     internal bool MayHalt { get; init; }
 
     /// <summary>The two-factor <c>map</c> of an outcome; null for none.</summary>

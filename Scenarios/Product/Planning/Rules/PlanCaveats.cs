@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
-using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Planning;
 
@@ -16,12 +15,6 @@ internal static class PlanCaveats
         .. byVariant.SelectMany((runs, i) => Of([.. runs.DistinctBy(run => run.Set)], isBase: i == 0))
             .DistinctBy(one => one.Sentence),
     ];
-
-    /// <summary>A caveat for each expectation that a selected variant skips. A whole scenario skips none.</summary>
-    public static IEnumerable<PlanCaveat> OfSelection(Scenario selected) => selected.World is null ? [] :
-        selected.Expectations.Select(one => one.AsSetLimit).Where(bound => !bound.HoldsIn(selected.Condition))
-            .Select(bound => bound.Text).Distinct().Select(bound => new PlanCaveat(PlanCaveat.SkippedExpectation,
-                $"Selecting '{selected.Name}' skips the expectation {bound}; write 'in: all' to judge it there too."));
 
     /// <summary>One caveat for each wording of a rule's notes, naming the sets unless all have it.</summary>
     public static IEnumerable<PlanCaveat> Once<T>(

@@ -103,9 +103,9 @@ internal static class QuestionRules
                 ? OtherMetric
                 : $"list under 'in' only the conditions where it can, or {OtherMetric}");
         // An assumption that removes a metric leaves its expectation unknown, and must not stop a sensitivity analysis.
-        // Nor does a file become invalid by what a command selects.
+        // Nor does a condition make the file invalid, unless the expectation names it.
         IEnumerable<Expectation> expectations = scenario.Origin.Alternatives.Any() ? []
-            : scenario.Expectations.Where(one => one.SelectedCondition is null);
+            : scenario.Expectations.Where(expected => expected.HasConditions || scenario.Condition is JudgedThere.Calm);
         foreach (Expectation expected in expectations.Where(one => one.AsSetLimit.HoldsIn(scenario.Condition)))
         {
             RefuseUnpaired(expected, scenario);

@@ -37,7 +37,7 @@ internal static class StudyDefaults
         new("protocol.governance.freeze-period", "10", "1000"),
         new("upgrade.operators.quiet-dkg", "true with restarts or restores, except in 'phase: dkg'", "false"),
         new("upgrade.affected-chunks", "by-height", "by-block") { IsWaiting = false },
-        new("may-halt", "true", "false") { IsWaiting = false },
+        new("may-halt", "true without 'expect'", "false") { IsWaiting = false },
     ];
 
     /// <summary>A sentence with each wait that a study shortens, and that its file leaves alone; none without any.

@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
 
@@ -14,12 +13,6 @@ internal sealed record CheckedBound(string Scenario, BoundResult Result)
 
     /// <summary>The same with its scenario and set.</summary>
     public string Line => $"{Scenario}, set {Result.Set}: {Text}";
-
-    /// <summary>The scenario without its condition.</summary>
-    public string InFile => ScenarioName.Decode(Scenario).InFile;
-
-    /// <summary>A line for each warning on the entry.</summary>
-    public IEnumerable<string> Warnings => Result.Warnings.Select(one => $"warning: {one.Message}");
 
     /// <summary>Whether a run of the set or of its reference leaves an expectation unknown by violating an invariant.
     /// No baseline can accept that.</summary>

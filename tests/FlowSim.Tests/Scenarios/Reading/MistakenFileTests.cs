@@ -74,7 +74,7 @@ public sealed class MistakenFileTests
         for (int i = 1; i < 30; i++)
             bomb.Append(CultureInfo.InvariantCulture, $"a{i}: &a{i} [*a{i - 1}, *a{i - 1}, *a{i - 1}, *a{i - 1}]\n");
         using Written files = new Written().With("s.yaml", bomb.ToString());
-        Assert.That(files.Mistake(), Does.StartWith("s.yaml:3:1: unknown key 'a1' in the file"));
+        Assert.That(files.Mistake(), Does.StartWith("s.yaml:9:15: the aliases in this file copy more than 100,000"));
     }
 
     [Test, Long]
@@ -84,8 +84,7 @@ public sealed class MistakenFileTests
             System.StringComparison.Ordinal));
         for (int i = 0; i < 1_000_000; i++) text.Append("\n  - *s");
         using Written files = new Written().With("s.yaml", text.ToString());
-        Assert.That(files.Mistake(),
-            Is.EqualTo("s.yaml:3:3: this list has 1000001 entries; at most 1000 are allowed"));
+        Assert.That(files.Mistake(), Does.EndWith("the aliases in this file copy more than 100,000 keys and values"));
     }
 
     [Test]

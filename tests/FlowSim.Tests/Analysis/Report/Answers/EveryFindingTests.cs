@@ -79,7 +79,6 @@ public sealed partial class EveryFindingTests
         ["message-too-large"] = () => With(ProblemKind.MessageTooLarge),
         ["partial-change"] = () => With(ProblemKind.ChangeUndone),
         ["split-mesh"] = () => With(ProblemKind.MeshSplit),
-        ["uplink-exceeded"] = () => Plain(run => run with { ExceededUplink = new(SimTime.Zero, 2_000_000) }),
         ["low-headroom"] = Tuned,
         ["few-outages"] = () => Plain() with { SeedsWithOutage = 4 },
         ["rule-clamped"] = () => Plain(run => run with { Clamps = new(new(10, 2, 1), default) }),

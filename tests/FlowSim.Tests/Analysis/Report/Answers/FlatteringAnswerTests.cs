@@ -27,8 +27,8 @@ public sealed class FlatteringAnswerTests
     {
         ScenarioResult result = Run(Median, "duration: 2m, network: { uplink: 2Mbit/s, sizes: { proposal: 100kB } }",
             "sets: [{ name: gossip }, { name: direct, network: { broadcast: direct } }]");
-        Assert.That(result.Sets.Where(result.NeedsMoreUplink), Is.EqualTo(["gossip"]));
-        Assert.That(result.Answer, Does.Contain("gossip exceeded the uplink"));
+        Assert.That(result.Sets.Where(result.MayBeBest), Is.EqualTo(["direct"]));
+        Assert.That(result.Answer, Does.Contain("gossip was overloaded").IgnoreCase);
     }
 
     [Test]

@@ -45,15 +45,13 @@ public sealed class BoundScopeTests
         string range = draw.Pick("metric: block-rate, min: 1.18", "metric: mean-view-time, max: 840ms",
             "metric: block-rate, min: 100", "metric: mean-view-time, max: -5%, than: a");
         string? set = draw.Maybe(60, "set", isSwept ? ["b"] : ["b", "own"]);
-        string? first = draw.Pick<string?>([null, .. Conditions]);
-        // Without 'in', only a check keeps to the base case, so a selected condition needs the key to compare them.
-        if (variant?.Split(',')[0] is "bad" or "far") first ??= "calm";
-        string[] more = [.. Conditions.Where(one => one == (first ?? "calm") || draw.Chance(50))];
+        string first = draw.Pick(Conditions);
+        string[] more = [.. Conditions.Where(one => one == first || draw.Chance(50))];
         string[] widening =
         [
-            Choices.Map(range, set, first is null ? null : $"in: [{first}]"),
+            Choices.Map(range, set, $"in: [{first}]"),
             Choices.Map(range, draw.Chance(50) ? set : null, $"in: {Choices.List(more)}"),
-            Choices.Map(range, "in: all"),
+            Choices.Map(range, draw.Pick<string?>(null, "in: all")),
         ];
 
         using Tiny job = Job.Of(keys);
@@ -73,10 +71,10 @@ public sealed class BoundScopeTests
             narrower = (code, verdicts);
         }
 
-        Assert.That(narrower.Verdicts, Is.Not.Empty, $"case {number}: 'in: all' judges every selection");
+        Assert.That(narrower.Verdicts, Is.Not.Empty, $"case {number}: a bound without 'in' judges every selection");
     }
 
-    [TestCase(null, "", "calm met")]
+    [TestCase(null, ", in: [calm]", "calm met")]
     [TestCase(Slower, "", "calm missed")]
     [TestCase(Slower, ", in: all", "calm missed")]
     [TestCase(Slower, ", in: [calm, far]", "calm missed")]
@@ -94,30 +92,16 @@ public sealed class BoundScopeTests
         Assert.That(code, Is.EqualTo(expected.EndsWith("missed", StringComparison.Ordinal) ? 1 : 0));
     }
 
-    [TestCase(null, 0, "All 2 expectations are met.")]
-    [TestCase("far", 1, "1 expectation is met, and 1 was skipped.")]
-    [TestCase("bad", 2, "skips the expectation block-rate")]
-    public void Every_report_names_the_skipped_expectations(string? variant, int skipped, string answer)
+    [TestCase(null, "All 2 expectations are met.")]
+    [TestCase("far", "1 expectation is met, and 1 was skipped.")]
+    [TestCase("bad", "No expectation applies")]
+    public void The_answer_counts_the_skipped_expectations(string? variant, string answer)
     {
-        const string Advice = "write 'in: all' to judge it there too";
         using Tiny job = Job.Of([.. Network,
             "expect: [ { metric: mean-view-time, max: 2s, in: [calm] }, "
             + "{ metric: block-rate, min: 0.1, in: [far] } ]"]);
-        string[] scenario = variant is null ? [] : ["--scenario", $"tiny@{variant}"];
-        (int code, string output, _) = job.AsTyped("run", scenario);
-        Assert.That((code, Mentions(output)), Is.EqualTo((0, skipped)), output);
-        Assert.That(output, Does.Contain(answer));
-
-        job.Call("check", [.. scenario, "--accept", "first"]);
-        (code, output, _) = job.Call("check", scenario);
-        Assert.That((code, Mentions(output)), Is.EqualTo((0, skipped)), output);
-        Assert.That(output.Contains($"the selection skips {skipped} expectation"), Is.EqualTo(skipped > 0));
-        foreach (string ending in (string[])["md", "json"])
-            Assert.That(Mentions(File.ReadAllText(job.CheckFile(ending))), Is.EqualTo(skipped), ending);
-        Assert.That(job.JUnit().Descendants("skipped").Count(one => Mentions(one.Value) == 1), Is.EqualTo(skipped));
-        Assert.That((int?)job.JUnit().Attribute("skipped"), Is.EqualTo(skipped > 0 ? skipped : null));
-
-        static int Mentions(string text) => Regex.Replace(text, @"\s+", " ").Split(Advice).Length - 1;
+        (int code, string output, _) = job.AsTyped("run", variant is null ? [] : ["--scenario", $"tiny@{variant}"]);
+        Assert.That((code, output.Contains(answer)), Is.EqualTo((0, true)), output);
     }
 
     [TestCase("metric: symptoms, max: 0, set: own")]

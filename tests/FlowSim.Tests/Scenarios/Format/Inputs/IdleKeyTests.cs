@@ -24,8 +24,8 @@ public sealed class IdleKeyTests
         ShippedFile.Load(path).Scenarios.SelectMany(PlanNotes.Warnings), Is.Empty);
 
     [TestCaseSource(nameof(Shipped))]
-    public void None_of_them_has_a_misleading_bound(string path) => Assert.That(
-        ShippedFile.Load(path).Scenarios.SelectMany(one => one.BoundWarnings.Value), Is.Empty);
+    public void None_of_them_has_an_ambiguous_bound(string path) => Assert.That(
+        ShippedFile.Load(path).Scenarios.SelectMany(AmbiguousBound.Notes), Is.Empty);
 
     [TestCase($"{Load}; {Crash}", "processing.load-state")]
     [TestCase($"processing: {{ load-state: 10m }}; {Guide}", "processing.load-state")]

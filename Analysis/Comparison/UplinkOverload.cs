@@ -1,0 +1,39 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>Makes gossip that exceeds the uplink an overload, and the run's latencies lower bounds.</summary>
+/// <remarks>Relayed messages do not queue in the model, so the run itself has no backlog.</remarks>
+internal static class UplinkOverload
+{
+    private const double Megabit = 1e6;
+
+    private static readonly HashSet<string> Latencies =
+    [
+        .. PeriodMetrics.Latencies.Concat([ArrivalObserver.LongWaits, FinalityTimes.FirstMean, FinalityLag.P50,
+            PipelineMetrics.SealingLag]).Select(metric => metric.Name),
+    ];
+
+    public static bool Understates(Measurement run, string metric) =>
+        run.ExceededUplink is not null && Latencies.Contains(PeriodMetrics.Plain(metric));
+
+    /// <param name="uplink">The bits per second that the run's nodes have, which its record does not hold.</param>
+    public static Measurement AddTo(Measurement run, long uplink)
+    {
+        if (run is not { ExceededUplink: { } need, Health: { } health }) return run;
+        Overload gossip = new(LoadedStage.Gossip, StallCause.ExceededUplink, new Outage(need.Since, null),
+            need.BitsPerSecond / Megabit, uplink / Megabit, WorkUnit.Megabits);
+        return run with
+        {
+            Health = health with { Overloads = [.. health.Overloads.Union([gossip])] },
+            Values = Censor(run.Values),
+            Periods = run.Periods is { } periods ? periods with { Values = Censor(periods.Values) } : null,
+            LatencyQuantiles = [],
+        };
+
+        MetricValue[] Censor(IEnumerable<MetricValue> values) =>
+            [.. values.Select(value => Understates(run, value.Name) ? value with { Bound = Bound.AtLeast } : value)];
+    }
+}
