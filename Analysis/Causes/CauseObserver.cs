@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Oracles;
+using FlowSim.ProtocolState;
 using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Causes;
@@ -44,7 +45,8 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         (directory, nodes) = (new NodeDirectory(spec), new NodeConditions(spec));
         Course = new CourseRecorder(directory);
         epochs = new EpochObstacles(spec, nodes, found);
-        finality = new FinalityObstacles(directory, nodes, epochs, Course);
+        Keys = new BeaconKeyWatch(spec, Course);
+        finality = new FinalityObstacles(directory, nodes, Keys, Course);
         nodes.Formats.IsBehind = node => !Course.HasFinalized(node, finality.Final.Height);
         work = new UnsealedWork(nodes);
         workers = new WorkerConditions(spec, nodes, work, Course);
@@ -55,6 +57,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         finalization = new StallTracker(StalledStage.Finalization, FinalityObstacle, found);
         if (spec.Pipeline is null) return;
         clusters = new ClusterStalls(spec, nodes, finality, collections);
+        Quorums = new ClusterQuorums(nodes, finality, collections.Plan, spec.Pipeline.Clusters.TransactionExpiry);
         backlog = new ExecutionBacklog(finality, found);
         sealing = new StallTracker(StalledStage.Sealing, SealingObstacle, found) { IsPlanned = seals.IsPlanned };
         execution = new StallTracker(StalledStage.Execution, ExecutionObstacle, unexecuted)
@@ -62,6 +65,11 @@ internal sealed class CauseObserver : IMeter, IStageProbe
     }
 
     public CourseRecorder Course { get; }
+
+    public BeaconKeyWatch Keys { get; }
+
+    /// <summary>Null without a pipeline.</summary>
+    public ClusterQuorums? Quorums { get; }
 
     public void On(in TraceEvent entry)
     {
@@ -106,7 +114,11 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         }
     }
 
-    public void Ingested(SimTime at, ClusterId cluster, TransactionId transaction) => forwarding.Forwarded(at, at);
+    public void Ingested(SimTime at, ClusterId cluster, TransactionId transaction)
+    {
+        forwarding.Forwarded(at, at);
+        Quorums!.Ingested(cluster, at);
+    }
 
     public void Collected(SimTime at, ClusterId cluster, Block clusterBlock) => throttle.Collected(clusterBlock, at);
 
@@ -189,7 +201,8 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         directory.On(notice);
         Course.On(node, notice, at);
         nodes.On(node, notice, at);
-        epochs.On(node, notice, at);
+        epochs.On(node, notice);
+        Keys.On(node, notice, at);
         finality.On(node, notice, at);
         seals.On(node, notice, at);
         collections.On(node, notice, at);
@@ -204,6 +217,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         finality.Finalized(block);
         seals.Finalized(block, at);
         epochs.Finalized(block, at);
+        if (block.State is KeyValueSnapshot state) Keys.Follow(state.Epochs, at);
         collections.Finalized(block, at);
         clusters?.FollowEpoch(at);
         backlog?.Finalized(Course.ExecutedHeight, at);
@@ -219,11 +233,17 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         for (Schedule(); due < now; Schedule())
         {
             if (due == finalization.Due) finalization.Sample(due);
-            else if (due == collections.Due) collections.Sample(due);
+            else if (due == collections.Due) SampleCollections(due);
             else if (due == clusters!.Due) clusters.Sample(due);
             else if (due == execution!.Due) execution.Sample(due);
             else sealing!.Sample(due);
         }
+    }
+
+    private void SampleCollections(SimTime at)
+    {
+        collections.Sample(at);
+        Quorums!.Sample(at);
     }
 
     private void Schedule() => due = SimTime.Min(SimTime.Min(finalization.Due, collections.Due),

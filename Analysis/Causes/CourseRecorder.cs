@@ -58,6 +58,16 @@ internal sealed class CourseRecorder
 
     public bool IsMember(int node) => nodes[node].Membership is Kind.Member;
 
+    /// <summary>When a node first had an event; null if it had none.</summary>
+    public SimTime? FindFirst(Kind kind, int node) =>
+        timeline.Events.Where(entry => entry.Kind == kind && entry.Node == node).Min(entry => (SimTime?)entry.At);
+
+    public bool HasSwitchover(SimTime at) =>
+        timeline.Events.Exists(entry => entry.Kind is Kind.Switchover && entry.At == at);
+
+    public void LacksKey(int node, ulong epoch, KeyLack why, SimTime at) =>
+        Add(at, Kind.Keyless, node, (long)epoch, new Height((ulong)why));
+
     /// <summary>Handles the first entry into a view.</summary>
     public void Entered(View view, SimTime at)
     {

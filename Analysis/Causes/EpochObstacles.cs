@@ -1,21 +1,16 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Contracts;
-using FlowSim.Faults;
 using FlowSim.HotStuff;
 using FlowSim.ProtocolState;
 using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Records the periods in epoch fallback mode, and knows which nodes have random beacon keys.</summary>
+/// <summary>Records the periods in epoch fallback mode.</summary>
 internal sealed class EpochObstacles(RunSpec spec, NodeConditions nodes, List<Disruption> found)
 {
-    /// <summary>When each node got its share of a group key.</summary>
-    private readonly Dictionary<(int Node, ulong Epoch), (ulong GroupKey, SimTime At)> shares = [];
-
-    /// <summary>The nodes that did not carry their key into an epoch that was recovered outside epoch fallback mode.
-    /// Only leaving that mode, or a restart before the epoch, recovers a key.</summary>
-    private readonly HashSet<(int Node, ulong Epoch)> unrecovered = [];
+    /// <summary>The nodes that got a share in an epoch's DKG.</summary>
+    private readonly HashSet<(int Node, ulong Epoch)> shares = [];
 
     /// <summary>The newest epoch whose DKG has ended at any node.</summary>
     private ulong lastDkg;
@@ -27,12 +22,11 @@ internal sealed class EpochObstacles(RunSpec spec, NodeConditions nodes, List<Di
     private KeyValueSnapshot? state;
     private Disruption? fallback;
 
-    public void On(int node, Notice notice, SimTime at)
+    public void On(int node, Notice notice)
     {
-        if (notice is Notice.Started && state?.Epochs.Next is { } next) unrecovered.Remove((node, next.Counter));
         if (notice is not Notice.DkgEnded ended) return;
         lastDkg = Math.Max(lastDkg, ended.Epoch);
-        if (ended.HasShare) shares[(node, ended.Epoch)] = (ended.GroupKey, at);
+        if (ended.HasShare) shares.Add((node, ended.Epoch));
     }
 
     public void Finalized(Block block, SimTime at)
@@ -43,27 +37,10 @@ internal sealed class EpochObstacles(RunSpec spec, NodeConditions nodes, List<Di
         if (state is { Epochs.IsFallback: false } && after.Epochs.IsFallback)
             fallback = new(StalledStage.Epochs, new Outage(at, null), block.View.Value, Of(block, state, at), default);
         else if (!after.Epochs.IsFallback) Close(at, at);
-        if (state?.Epochs.Phase is EpochPhase.Setup && after.Epochs is { Next: { Commit: { } commit } next } epochs
-            && commit.GroupKey == epochs.Current.Commit!.GroupKey)
-            unrecovered.UnionWith(next.Active(Role.Consensus).Select(node => (node.Index, next.Counter)));
         state = after;
     }
 
     public void End(SimTime at) => Close(at, null);
-
-    /// <summary>Whether a committee member got a key for a view's epoch, and has not lost it since.</summary>
-    public bool HasKey(int node, View view, SimTime at)
-    {
-        if (state is not { Epochs: var epochs }) return true;
-        EpochEntry? epoch = view > epochs.Current.FinalView ? epochs.Next : epochs.Current;
-        if (epoch is not null && unrecovered.Contains((node, epoch.Counter))) return false;
-        ulong? key = epoch?.Commit?.GroupKey;
-        // The keys of a root epoch come from no DKG of the run.
-        SimTime? since = shares.Values.All(share => share.GroupKey != key) ? SimTime.Zero
-            : shares.Where(one => one.Key.Node == node && one.Value.GroupKey == key).Min(one => (SimTime?)one.Value.At);
-        return since is not null && !spec.NodeFaults.Any(fault => fault.Nodes.Contains(node)
-            && fault.During.From >= since && fault.During.From <= at && fault.Effect.Loses is DiskLoss.BeaconKeys);
-    }
 
     private void Close(SimTime at, SimTime? until)
     {
@@ -100,7 +77,7 @@ internal sealed class EpochObstacles(RunSpec spec, NodeConditions nodes, List<Di
     private IEnumerable<InvolvedNode> Keyless(EpochEntry next)
     {
         IReadOnlyList<NodeId> all = next.Active(Role.Consensus);
-        NodeId[] keyless = [.. all.Where(node => !shares.ContainsKey((node.Index, next.Counter)))];
+        NodeId[] keyless = [.. all.Where(node => !shares.Contains((node.Index, next.Counter)))];
         long needed = Math.Max(500_000, spec.Protocol!.DkgAgreementPerMillion);
         return lastDkg < next.Counter || (all.Count - keyless.Length) * 1_000_000L > needed * all.Count ? []
             : keyless.Select(node => nodes.Named(node.Index, NodeStallState.NoBeaconKey));

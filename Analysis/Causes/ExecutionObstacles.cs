@@ -26,13 +26,16 @@ internal sealed class ExecutionObstacles(
         var leaving = NodeConditions.Involved(awaited, node => IsRefused(node) ? NodeStallState.Leaving : null);
         if (unable.Length + leaving.Count > spare)
             return new Blocker(StallCause.MissingCollection, block.Height.Value, nodes.Named(leaving));
-        Blocker[] unserved = [.. awaited.Select(node => MissingCollection(node, at)).OfType<Blocker>()];
+        Blocker[] unserved = [.. awaited.Select(node => MissingCollection(node, at, isOfAll: true)).OfType<Blocker>()];
         if (unable.Length + unserved.Length > spare) return unserved.MaxBy(one => one.Height)!;
         // Loading takes its time, whatever messages arrive.
         if (unable.Length + lacking.Values.Count(how => how is NodeStallState.LoadingState) > spare) return tooFew;
 
-        Blocker wait = lacking.Count > spare ? tooFew : new Blocker(StallCause.NotExecuted, block.Height.Value,
-            nodes.Named(NodeConditions.Involved(awaited, node => Hindrance(node, block, at) ?? Activity(node))));
+        Blocker[] delayed = [.. awaited.Select(node => MissingCollection(node, at, isOfAll: false)).OfType<Blocker>()];
+        Blocker wait = lacking.Count > spare ? tooFew
+            : unable.Length + delayed.Length > spare ? delayed.MaxBy(one => one.Height)!
+            : new Blocker(StallCause.NotExecuted, block.Height.Value,
+                nodes.Named(NodeConditions.Involved(awaited, node => Hindrance(node, block, at) ?? Activity(node))));
         return nodes.Formats.Explain(wait, at, awaited, Role.Collection, Role.Consensus);
     }
 
@@ -61,15 +64,18 @@ internal sealed class ExecutionObstacles(
             : null;
     }
 
-    /// <summary>The obstacle if no guarantor serves a node what its next block needs. That block may long be sealed.
-    /// </summary>
-    private Blocker? MissingCollection(int node, SimTime at) => (
+    /// <summary>The obstacle if a node's next block needs a collection of absent guarantors. That block may long be
+    /// sealed.</summary>
+    /// <param name="isOfAll">Whether all must be absent. Otherwise the node's requests only go unanswered for a while.
+    /// </param>
+    private Blocker? MissingCollection(int node, SimTime at, bool isOfAll) => (
         from guarantee in Unfetched(node)
         let absent = NodeConditions.Involved(guarantee.Guarantors.Select(one => one.Index),
             guarantor => GuarantorAbsence(guarantor, node, at))
-        where absent.Count == guarantee.Guarantors.Count
+        where absent.Count >= (isOfAll ? guarantee.Guarantors.Count : 1)
+        let cause = isOfAll ? StallCause.MissingCollection : StallCause.UnavailableGuarantors
         let height = workers.Executors[node]!.NextBlock!.Height
-        select new Blocker(StallCause.MissingCollection, height.Value, nodes.Named(absent))).FirstOrDefault();
+        select new Blocker(cause, height.Value, nodes.Named(absent))).FirstOrDefault();
 
     private NodeStallState? GuarantorAbsence(int guarantor, int executor, SimTime at) =>
         Roster.StatusOf(new NodeId(guarantor), chain.Final.State) switch

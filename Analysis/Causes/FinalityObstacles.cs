@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Causes;
 
 /// <summary>Finds what keeps the consensus committee from finalizing its next block.</summary>
 internal sealed class FinalityObstacles(
-    NodeDirectory directory, NodeConditions nodes, EpochObstacles epochs, CourseRecorder recorder)
+    NodeDirectory directory, NodeConditions nodes, BeaconKeyWatch keys, CourseRecorder recorder)
     : ConsensusObstacles(directory.Spec, nodes, ShortTimeouts.OfMainChain(directory.Spec), directory.FirstView,
         directory.Spec.Parameters.Pacemaker.MinTimeout)
 {
@@ -84,7 +84,7 @@ internal sealed class FinalityObstacles(
     private Blocker? OfBeacon(Committee committee, SimTime at)
     {
         var keyless = Nodes.Missing(committee, at, node => Absence(node, at)
-            ?? (committee.HasBeaconKey(committee.IndexOf(new NodeId(node))) && epochs.HasKey(node, View, at)
+            ?? (committee.HasBeaconKey(committee.IndexOf(new NodeId(node))) && keys.HasKey(node, View, at)
                 ? null
                 : NodeStallState.NoBeaconKey));
         return committee.Size - keyless.Count < committee.BeaconSharesNeeded

@@ -70,7 +70,7 @@ internal sealed class UnreadableMessages(RunSpec spec, NodeConditions nodes)
 
     private static bool IsOfPipeline(StallCause wait) => wait is StallCause.NotForwarded or StallCause.NotExecuted
         or StallCause.ReceiptsNotIncluded or StallCause.NotVerified or StallCause.LostApprovals
-        or StallCause.SealNotIncluded;
+        or StallCause.SealNotIncluded or StallCause.UnavailableGuarantors;
 
     private Role RoleOf(int node) => spec.Nodes[node].Role;
 }

@@ -15,7 +15,7 @@ internal static class CompressionBias
     private static readonly MetricDefinition[] OfAnyRun =
     [
         .. PeriodMetrics.Latencies, ArrivalObserver.LongWaits, FinalityTimes.FirstMean, FinalityLag.P50, ViewTimes.P50,
-        ViewTimes.P99, PipelineMetrics.SealingLag, PipelineMetrics.Throughput,
+        ViewTimes.P99, PipelineMetrics.SealingLag, PipelineMetrics.Throughput, FateObserver.CatchUpTime,
         .. MetricCatalogue.All.Where(LossMetrics.CountsFailures),
     ];
 

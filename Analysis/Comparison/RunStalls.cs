@@ -41,6 +41,11 @@ internal static class RunStalls
     public static RunStall? Longest(Measurement run, bool isPlanned) =>
         Told(run, isPlanned).MaxBy(one => one.Length.Seconds.Value);
 
+    /// <summary>Each stage's longest stall, and its longest planned pause.</summary>
+    public static IEnumerable<RunStall> LongestByStage(Measurement run) =>
+        Told(run, isPlanned: false).Concat(Told(run, isPlanned: true)).GroupBy(stall => (stall.Stage, stall.IsPlanned),
+            (_, same) => same.MaxBy(stall => stall.Length.Seconds.Value)!);
+
     /// <summary>Whether a run halted. A run of which only the metrics are known has no stalls to ask.</summary>
     public static bool HasHalt(Measurement run)
     {
@@ -121,11 +126,18 @@ internal static class RunStalls
     private static SymptomKind? Explanation(RunStall stall, RunStall[] grave)
     {
         if (stall.IsHalt || stall.Stage is StalledStage.Collection) return null;
+        grave = Array.FindAll(grave, other => !Precedes(stall, other));
+
         // A halt explains a stall that lasts as long, or that lies within a halt that ended.
         if (grave.Any(one => one.IsHalt && one.Overlaps(stall) && (stall.IsOpen || !one.IsOpen)))
             return SymptomKind.Halt;
         return Upstream(stall, grave);
     }
+
+    /// <summary>Whether a stall had begun for a reason of its own before an earlier stage stalled too.</summary>
+    private static bool Precedes(RunStall stall, RunStall other) => stall.Stage.Follows(other.Stage)
+        && stall.Simulated.From + ShortestTold < other.Simulated.From
+        && stall.Cause is { } own && own.Cause != other.Cause?.Cause;
 
     /// <summary>The first stage whose own outages leave less than a minute of a stall unexplained.</summary>
     private static SymptomKind? Upstream(RunStall stall, RunStall[] grave) => (

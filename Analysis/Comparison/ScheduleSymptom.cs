@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
@@ -29,6 +30,15 @@ internal static class ScheduleSymptom
         if (sample.Any(Harm.OffSchedule.IsIn)) return Harm.OffSchedule.In(sample).Any();
         if (sample.Average(ErrorOf) is not { } error) return false;
         return sample.Count == 1 || ScheduleDrift.Pooled(sample, error) is not null;
+    }
+
+    /// <summary>By how many seconds a drifting run's worst epoch ended late, or early if negative. Null if none ended,
+    /// or if most of the drift came afterwards.</summary>
+    public static Bounded? FindEpochError(Measurement run)
+    {
+        if (run is not { Clock: null, Health: { Drift: { } drift, End: { } end } }) return null;
+        if (run.Find(EpochEnds.WorstError.Name) is not { } error) return null;
+        return error.Value / (drift * end.TotalSeconds) >= 0.5 ? error : (Bounded?)null;
     }
 
     /// <summary>Takes the verdicts on the schedule from a run that has none.</summary>

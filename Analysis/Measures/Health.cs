@@ -57,9 +57,11 @@ internal sealed record Health
     /// <summary>The nodes' exits on errors.</summary>
     public IReadOnlyList<NodeCrashes> Crashes { get; init; } = [];
 
-    /// <summary>The successful DKG that left the largest share of nodes without a key; null if none left any.
-    /// </summary>
+    /// <summary>The largest share of an epoch's consensus nodes that lacked its key; null if none did.</summary>
     public KeylessNodes? Keyless { get; init; }
+
+    /// <summary>What became of the nodes that the scenario singles out; null if that is not stored.</summary>
+    public IReadOnlyList<NodeFate>? Nodes { get; init; }
 
     /// <summary>The nodes that stopped working for good while the network stayed live.</summary>
     public IReadOnlyList<string> Stuck { get; init; } = [];
@@ -157,12 +159,6 @@ internal readonly record struct OperatorWait(
         SimTime late = From + (Until - From).Times(9, 10);
         return (Of == stage || stage.Follows(Of)) && stall.From <= late && !(stall.Until < late);
     }
-}
-
-/// <summary>How many of a DKG's participants had no random beacon key when its epoch was committed.</summary>
-internal sealed record KeylessNodes(int Nodes, int Participants)
-{
-    public double Share => Nodes / (double)Participants;
 }
 
 /// <summary>A node and the blocks by which it ends behind.</summary>

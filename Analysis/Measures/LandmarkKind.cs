@@ -30,4 +30,7 @@ internal enum LandmarkKind : byte
 
     // The notice of the same name.
     BeaconKeyMissing,
+
+    // A member first lacks the key of the epoch that is the value. The block is its KeyLack.
+    Keyless,
 }

@@ -156,4 +156,7 @@ internal enum StallCause : byte
 
     /// <summary>Relaying gossip needs more bandwidth than the nodes have.</summary>
     ExceededUplink,
+
+    /// <summary>Execution nodes wait for a collection, of whose guarantors some are unavailable.</summary>
+    UnavailableGuarantors,
 }

@@ -83,6 +83,8 @@ internal static class StallCauses
         {
             StallCause.NotIdentified => new("cause not identified", null, CauseTrait.Residual),
             StallCause.NotExecuted => Waits("a wait for execution", $"{block} waited for execution"),
+            StallCause.UnavailableGuarantors => Waits("unavailable guarantors",
+                $"{block} waited for a collection from unavailable collection nodes"),
             StallCause.ReceiptsNotIncluded =>
                 Waits("a wait for receipts", $"the receipts for {block} waited for inclusion in a block"),
             StallCause.NotVerified => Waits("a wait for verification", $"{chunk} waited for verification"),

@@ -22,6 +22,7 @@ internal enum LossReason : byte
     TransactionNotReceived,
     GuaranteeNotReceived,
     Expired,
+    LostClusterQuorum,
 }
 
 /// <summary>The transactions that were refused or lost for one reason.</summary>

@@ -41,8 +41,11 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
         account.Closed += (record, _) => Forget(record.Copies);
     }
 
-    public void Ingested(SimTime at, ClusterId cluster, TransactionId transaction) =>
+    public void Ingested(SimTime at, ClusterId cluster, TransactionId transaction)
+    {
+        account.Find(transaction)?.Cluster ??= cluster;
         BeginCopies(transaction, LossReason.TransactionNotReceived, at);
+    }
 
     public void Abandoned(SimTime at, TransactionId transaction)
     {

@@ -42,10 +42,14 @@ public sealed class RunObserver : IProbe, IHasStageProbes
         pipeline = meters.OfType<PipelineObserver>().SingleOrDefault();
         divergence = meters.OfType<DivergenceObserver>().SingleOrDefault();
         health = meters.OfType<HealthObserver>().Single();
+        CauseObserver causes = meters.OfType<CauseObserver>().Single();
+        pipeline?.Account.Quorums = causes.Quorums;
+        meters.OfType<EpochObserver>().SingleOrDefault()?.Use(causes.Keys);
+        meters.OfType<FateObserver>().SingleOrDefault()?.Use(causes.Course, divergence);
         meters.OfType<LossObserver>().SingleOrDefault()
             ?.Use(pipeline!.Account, meters.OfType<LoadObserver>().SingleOrDefault());
         meters.OfType<PeriodObserver>().Single().Use(consensus, pipeline, divergence);
-        health.Use(consensus, pipeline, meters.OfType<CauseObserver>().Single().Course);
+        health.Use(consensus, pipeline, causes.Course);
     }
 
     internal ulong HighestView => consensus.HighestView;

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Causes;
 using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Metrics;
@@ -27,6 +28,8 @@ internal sealed class TransactionAccount(ulong expiry)
 
     /// <summary>Gets each record once: when nothing can change it, or at the end of the run.</summary>
     public event Action<TransactionRecord, SimTime>? Closed;
+
+    public ClusterQuorums? Quorums { private get; set; }
 
     public ulong FinalizedHeight { get; private set; }
 
@@ -84,8 +87,8 @@ internal sealed class TransactionAccount(ulong expiry)
         if (record.Copies is { End: null } && !hasExpired) return null;
         if (record.Refusal is { } refusal) return refusal;
         if (!record.IsCallOver) return record.IsGivenUp(now) ? LossReason.ClientGaveUp : null;
-        if (record.Copies?.End is not { } end) return hasExpired ? LossReason.Expired : null;
-        if (hasExpired) return HasExpired(record, end.Height) ? LossReason.Expired : end.Reason;
+        if (record.Copies?.End is not { } end) return hasExpired ? WhyExpired(record) : null;
+        if (hasExpired) return HasExpired(record, end.Height) ? WhyExpired(record) : end.Reason;
 
         // Paused or overloaded consensus nodes still have their messages, so only a live chain shows that none came.
         SimTime observedUntil = end.Reason is LossReason.GuaranteeNotReceived ? finalizedAt : now;
@@ -93,6 +96,10 @@ internal sealed class TransactionAccount(ulong expiry)
     }
 
     public bool HasExpired(TransactionRecord record) => HasExpired(record, FinalizedHeight);
+
+    private LossReason WhyExpired(TransactionRecord record) =>
+        record is { Cluster: { } cluster, Copies.IsOfGuarantee: false, Transaction.ReferenceHeight: var reference }
+        && Quorums!.HeldUp(cluster, reference.Value) ? LossReason.LostClusterQuorum : LossReason.Expired;
 
     private bool HasExpired(TransactionRecord record, ulong height) =>
         record.Transaction?.ReferenceHeight.Value + expiry < height;

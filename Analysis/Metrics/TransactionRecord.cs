@@ -44,6 +44,9 @@ internal sealed class TransactionRecord(TransactionId id, SimTime at)
 
     public SimTime? Ingested { get; set; }
 
+    /// <summary>The cluster that is to collect it; null until a collection node takes it.</summary>
+    public ClusterId? Cluster { get; set; }
+
     public SimTime Collected { get; set; }
 
     public SimTime? Guaranteed { get; set; }

@@ -22,6 +22,9 @@ internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IR
     /// <summary>The fates in each run that has clients, and stored them.</summary>
     public IReadOnlyList<FatesResult> Transactions { get; private init; } = [];
 
+    /// <summary>What became of the nodes that the scenario singles out; null unless every run stored that.</summary>
+    public IReadOnlyList<NodeFateResult>? Nodes { get; private init; }
+
     /// <summary>Whether significantly more transactions are refused or lost than with a rival set.</summary>
     public bool LosesMore { get; init; }
 
@@ -33,6 +36,8 @@ internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IR
         Stalls = [.. sample.Runs.SelectMany(RunStalls.Of)
             .Where(one => one.IsHalt || one.IsInHealth || one.Cause is not null).Select(StallResult.Of)],
         Overloads = [.. sample.Runs.Where(run => run.ForkedSince is null).SelectMany(OverloadResult.Of)],
+        Nodes = sample.Runs.Any(run => run.Health?.Nodes is null) ? null
+            : [.. sample.Runs.Where(run => run.ForkedSince is null).SelectMany(NodeFateResult.Of)],
         Transactions =
         [
             .. from run in sample.Runs

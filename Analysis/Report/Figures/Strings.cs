@@ -53,7 +53,7 @@ internal static class Strings
             "cannot" => verb,
             "are" => "is",
             "have" => "has",
-            "crash" or "go" => verb + "es",
+            "catch" or "crash" or "go" => verb + "es",
             _ => verb + "s",
         } + predicate[verb.Length..];
     }

@@ -5,7 +5,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Warns of consensus nodes that a successful DKG left without a random beacon key.</summary>
+/// <summary>Warns of consensus nodes that lack an epoch's random beacon key.</summary>
 internal static class BeaconKeyFindings
 {
     public const string Code = "missing-beacon-keys";
@@ -13,8 +13,16 @@ internal static class BeaconKeyFindings
     public static IEnumerable<Occurrence> Of(ScenarioResult result) =>
         result.Samples.Where(sample => sample.Runs.Any(IsIn)).Select(Of);
 
-    public static Prose Say(FindingText text) => text.InRuns("Consensus nodes had no beacon key after a DKG",
-        "with flow-go's default flags, they cannot restart in the epoch that follows");
+    public static Prose Say(FindingText text) => text.InRuns("Consensus nodes had no beacon key",
+        "with flow-go's default flags, they cannot restart in that epoch");
+
+    /// <summary>Null if the records have only the number of nodes.</summary>
+    public static string? Reason(Occurrence[] some)
+    {
+        KeyLack[] reasons = [.. some.SelectMany(one => one.Runs).SelectMany(run => run.Health?.Keyless?.Each ?? [])
+            .CountBy(node => node.Why).OrderByDescending(same => same.Value).Select(same => same.Key)];
+        return reasons is [] ? null : $", {(reasons is [_] ? "" : "mainly ")}{CauseText.WhyKeyless(reasons[0])}";
+    }
 
     private static Occurrence Of(ScopedRuns sample)
     {
@@ -24,6 +32,9 @@ internal static class BeaconKeyFindings
         Prose nodes = worst.Health?.Keyless is { } keyless
             ? Invariant($"{keyless.Nodes} of {keyless.Participants} nodes")
             : Prose.Say($"{MetricFormatter.Percent(ShareOf(worst))} of the nodes");
+        string[] names =
+            [.. affected.SelectMany(run => run.Health?.Keyless?.Each ?? [], (_, node) => node.Name).Distinct()];
+        if (names is [var only]) nodes = only;
         return new Occurrence(sample.Scope, new(affected.Length, sample.Runs.Count) { Value = ShareOf(worst) })
         {
             IsIn = IsIn,
@@ -33,7 +44,7 @@ internal static class BeaconKeyFindings
 
     private static bool IsIn(Measurement run) => ShareOf(run) > 0;
 
-    /// <summary>The share in a run's worst DKG. If that is not stored, it is that of all its DKGs together.</summary>
+    /// <summary>The share in a run's worst epoch. If that is not stored, it is that of all its DKGs together.</summary>
     private static double ShareOf(Measurement run) => run.Lacks(NotStored.KeylessNodes)
         ? 1 - run[EpochMetrics.DkgShares.Name]!.Value
         : run.Health?.Keyless?.Share ?? 0;

@@ -1,6 +1,7 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.Prose;
 
 namespace FlowSim.Analysis.Report;
@@ -41,6 +42,7 @@ internal static class HarmFindings
         string side = ProblemLabels.Causes(some, one => one.Evidence.Cause!);
         if (some.All(one => one.Size is not null))
             return $"the epoch ran {Figure.Largest(some.Select(one => one.Size!))} {side}";
+        if (FindEpochError(some) is { } error) return $"the epoch ended {error.Plainly} {side}";
         if (some.Any(one => one.Evidence.Value is null || one.Size is not null)) return "the epoch ran off schedule";
         return $"the epoch ran at a mean rate that ends it {ProblemLabels.LargestShare(some)} {side}";
     }
@@ -48,10 +50,19 @@ internal static class HarmFindings
     /// <summary>The drift is pooled over a set's runs, which would hide a much worse one. Empty without one.</summary>
     public static string WorstDrift(Occurrence[] some)
     {
+        if (FindEpochError(some) is not null) return "";
         double worst = some[0].Runs.Select(run => Math.Abs(run.Health?.Drift ?? 0)).DefaultIfEmpty().Max();
         return some[0] is { Size: null, Evidence.Value: { } mean } && worst > SizeFactor * Math.Abs(mean)
             ? $", and by {MetricFormatter.Percent(worst)} in the worst run"
             : "";
+    }
+
+    /// <summary>The measured end says more than a rate. Null unless every drifting run has one.</summary>
+    private static Figure? FindEpochError(Occurrence[] some)
+    {
+        Bounded?[] errors = [.. some.SelectMany(one => one.Runs).Select(ScheduleSymptom.FindEpochError)];
+        return errors is [] || errors.Contains(null) ? null
+            : Figure.Longest(errors.Select(error => error!.Value.Magnitude));
     }
 
     /// <summary>Finds the sets that cannot hold the target view time, or do not return to their schedule.</summary>

@@ -79,6 +79,7 @@ internal static class LossText
         LossReason.TransactionNotReceived => "the responsible cluster got no copy",
         LossReason.GuaranteeNotReceived => "no consensus node took the guarantee",
         LossReason.Expired => $"the reference block expired {Reference}",
+        LossReason.LostClusterQuorum => "their cluster lost its quorum until they expired",
         _ => throw new ArgumentOutOfRangeException(nameof(reason)),
     };
 }

@@ -25,6 +25,13 @@ internal static class CauseText
             select words.Clause([.. same],
                 Predicate(same.Key.How) + (same.Key.Image is { } image ? $" (image {image})" : ""))));
 
+    public static string WhyKeyless(KeyLack lack) => lack switch
+    {
+        KeyLack.MissedDkg => "after missing the DKG",
+        KeyLack.LostKeys => "after a loss of keys",
+        _ => "after an epoch recovery",
+    };
+
     /// <summary>Leaders fail one after the other, so their states are not those at the stall's start.</summary>
     private static string When(Blocker obstacle) =>
         obstacle.Cause is StallCause.UnavailableLeaders or StallCause.TimeoutBackOff ? "When due to lead, " : "";

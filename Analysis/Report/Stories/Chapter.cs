@@ -20,6 +20,9 @@ internal sealed record Chapter(SimTime At, ChapterKind Kind, string Text)
     /// <summary>The text without its asides.</summary>
     public string Gist { get; init; } = Text;
 
+    /// <summary>The outcome that a story still names if it omits the chapter; null for none.</summary>
+    public string? Outcome { get; init; }
+
     /// <summary>Its kind in the timeline; null if only the full story tells it.</summary>
     public EventSeries? Series { get; init; }
 

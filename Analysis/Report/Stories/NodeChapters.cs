@@ -166,15 +166,21 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RecordedTimeli
                 LandmarkKind.Ending when incident == 0 && BeginsOutage(entry, starts[entry.Node]) =>
                     new Step(ChapterKind.Progress, "are stopped by operators") { Role = spec.Nodes[node].Role },
                 LandmarkKind.Restored => new Step(ChapterKind.Detail, "are restored from a backup"),
-                LandmarkKind.Bootstrapped when !isSporked => new Step(ChapterKind.Detail, "join from a snapshot"),
+                LandmarkKind.Bootstrapped when !isSporked && run.Health?.Nodes is null =>
+                    new Step(ChapterKind.Detail, "join from a snapshot"),
                 LandmarkKind.Draining when Of((DrainStep)value, entry.Block) is { } taken =>
                     taken with { Lead = spec.Upgrade?.Drain is null ? "" : "Drain: " },
                 _ => Failure(entry),
             };
             if (entry.Kind is LandmarkKind.Runs) images[node] = value;
-            if (step is not null) yield return (entry, step);
+            if (step is not null) yield return (entry, step with { IsAfterReturn = HasReturned(entry) });
         }
     }
+
+    /// <summary>A late or restored node repeats the others' steps, but at its own time.</summary>
+    private bool HasReturned(TimelineEvent entry) => (run.Health?.Nodes ?? []).Any(fate =>
+        fate is { Kind: FateKind.Late or FateKind.Restored, IsRandom: false }
+        && fate.Node == spec.Nodes[entry.Node].Name && fate.BackAt <= entry.At);
 
     private bool OpensIncident(TimelineEvent entry) =>
         (entry.Kind, spec.Upgrade?.Runbook) is (LandmarkKind.Diagnosed, _) or (LandmarkKind.IncidentNoticed, null);
@@ -239,6 +245,8 @@ internal sealed class NodeChapters(RunSpec spec, Measurement run, RecordedTimeli
         public string Lead { get; init; } = "";
 
         public bool IsWave { get; init; }
+
+        public bool IsAfterReturn { get; init; }
 
         public int Incident { get; init; }
 

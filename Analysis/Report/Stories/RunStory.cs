@@ -48,7 +48,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
             .. new PlanChapters(spec, run, timeline, words).All(), .. ProcedureChapters.Of(spec, timeline),
             .. LiveChapters.Of(spec, timeline, words),
         ];
-        Chapter[] problems = [.. troubles.All()];
+        Chapter[] problems = [.. new FateChapters(run, timeline, words).All(), .. troubles.All()];
         Chapter[] All(bool byWave) => [.. plan, .. nodes.All(byWave), .. problems];
         return new RunStory(troubles.Headline, InOrder(All(byWave: false), words), troubles.View)
         {
@@ -68,20 +68,36 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
     public IReadOnlyList<string> Lines(int most, int? columns = null)
     {
         int margin = Chapters.Max(one => StoryWords.Time(one.At, Clock).Length) + 2;
-        string[][] texts = [.. Chapters.Select(one => Wrapped(one, margin, Width))];
-        int room = most - Opening(Width).Count();
-        if (texts.Sum(text => text.Length) > room) room--;
-        SortedSet<int> shown = [];
-        foreach (int i in Enumerable.Range(0, texts.Length).OrderBy(i => Chapters[i].Kind))
-        {
-            if (texts[i].Length <= room && shown.Add(i)) room -= texts[i].Length;
-        }
+        int[] lengths = [.. Chapters.Select(chapter => Wrapped(chapter, margin, Width).Length)];
+        int room = most - Opening(Width).Count(), reserved = 0;
+        SortedSet<int> shown = Select(lengths, room);
+        while (Omission(shown, margin, Width).Count() > reserved) shown = Select(lengths, room - ++reserved);
 
         int width = Math.Min(Width, columns ?? Width);
-        List<string> lines = [.. Opening(width), .. shown.SelectMany(i => Wrapped(Chapters[i], margin, width))];
-        if (texts.Length - shown.Count is > 0 and var omitted)
-            lines.Add($"{new string(' ', margin + 2)}({Strings.Count(omitted, "more event")} omitted)");
-        return lines;
+        return [.. Opening(width), .. shown.SelectMany(i => Wrapped(Chapters[i], margin, width)),
+            .. Omission(shown, margin, width)];
+    }
+
+    /// <summary>The indexes of the most important chapters that fit into so many lines.</summary>
+    private SortedSet<int> Select(int[] lengths, int room)
+    {
+        SortedSet<int> shown = [];
+        foreach (int i in Enumerable.Range(0, lengths.Length).OrderBy(i => Chapters[i].Kind))
+        {
+            if (lengths[i] <= room && shown.Add(i)) room -= lengths[i];
+        }
+
+        return shown;
+    }
+
+    private IEnumerable<string> Omission(SortedSet<int> shown, int margin, int width)
+    {
+        Chapter[] omitted = [.. Chapters.Where((_, i) => !shown.Contains(i))];
+        if (omitted is []) return [];
+        string[] outcomes = [.. omitted.Select(chapter => chapter.Outcome).OfType<string>().Distinct()];
+        string indent = new(' ', margin + 2), among = outcomes is [] ? "" : $", in which {Strings.Listed(outcomes)}";
+        return TerminalLines.Wrapped(
+            $"{indent}({Strings.Count(omitted.Length, "more event")} omitted{among})", width, indent);
     }
 
     /// <summary>A stall dates from the last progress. Among chapters with the same printed time, it follows its cause.

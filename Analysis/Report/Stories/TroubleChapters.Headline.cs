@@ -11,6 +11,7 @@ internal sealed partial class TroubleChapters
 {
     public string Headline => string.Join(' ', Outcomes()
         .DefaultIfEmpty(Harmless)
+        .Concat(SizedOutcome.Shortfalls(run).Select(outcome => $"{MetricFormatter.Capitalized(outcome.Clause)}."))
         .Concat(LoadChapters.Outcome(run))
         .Concat(PlannedPause())
         .Concat(LossText.Sentences(run))
@@ -126,6 +127,9 @@ internal sealed partial class TroubleChapters
             (SymptomKind.CrashLoop, _) => $"{clause} ({CrashText.Crashes(one, words.Nodes(one.Nodes, Naming.Short))})",
             (SymptomKind.NodesBehind or SymptomKind.StuckNodes, _) =>
                 $"{clause} ({words.Nodes(one.Nodes, Naming.Short)})",
+            (SymptomKind.OffSchedule, _) when ScheduleSymptom.FindEpochError(run) is { } missed =>
+                $"{clause}: it ended {Figure.Duration(missed.Magnitude)} {(missed.Value > 0 ? "late" : "early")}, and "
+                + $"cruise control {LiveChapters.StateOfCruiseControl(spec)}",
             (SymptomKind.OffSchedule, _) when ScheduleDrift.Of([run]) is { } drift =>
                 $"{clause}: views were {MetricFormatter.Percent(Math.Abs(drift))} too "
                 + $"{(drift > 0 ? "long" : "short")}, and "

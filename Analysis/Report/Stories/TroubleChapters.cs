@@ -28,6 +28,9 @@ internal sealed partial class TroubleChapters(
 
     private bool IsHalted => symptoms.Any(one => one.Kind is SymptomKind.Halt);
 
+    /// <summary>The stalls whose lengths an Answer has.</summary>
+    private RunStall[] Answered => field ??= [.. RunStalls.LongestByStage(run)];
+
     /// <summary>The disruptions. One that stalls its stage has the period of that stall.</summary>
     private Disruption[] Listed => field ??=
         [.. (run.Disruptions ?? []).Select(one => one with { During = StallOf(one)?.Simulated.During ?? one.During })];
@@ -57,9 +60,14 @@ internal sealed partial class TroubleChapters(
 
     public IEnumerable<Chapter> All() =>
     [
-        .. Divergences(), .. Stuck(), .. LoadChapters.Of(spec, run), .. UntoldStalls(),
+        .. Divergences(), .. Exposures(), .. Stuck(), .. LoadChapters.Of(spec, run), .. UntoldStalls(),
         .. Disruptions.Except(Onset.Skip(1)).Where(one => !IsToldAsOverload(one))
-            .SelectMany(Of, (one, chapter) => chapter with { Series = SeriesOf(one), Episode = one }),
+            .SelectMany(Of, (one, chapter) => chapter with
+            {
+                Series = SeriesOf(one),
+                Episode = one,
+                Outcome = IsInHeadline(one) ? null : OutcomeOf(StallOf(one)),
+            }),
         .. Others().Append(End()).Select(one => one with { Series = EventSeries.Unique }),
     ];
 
@@ -81,14 +89,25 @@ internal sealed partial class TroubleChapters(
             .Any(stall => stall.IsInHealth && stall.Stage == one.Of && stall.Simulated.Overlaps(one.During));
     }
 
-    /// <summary>The stalls that are symptoms in their own right, and that no disruption of their stage tells.</summary>
+    /// <summary>The stalls that an Answer tells, and that no disruption of their stage does.</summary>
     private IEnumerable<Chapter> UntoldStalls() =>
-        from stall in RunStalls.Outages(run).Except(Listed.Select(StallOf).OfType<RunStall>())
+        from stall in RunStalls.Outages(run).Union(Answered).Except(Listed.Select(StallOf).OfType<RunStall>())
         where stall is { Follows: null, Simulated.From: not null }
-        let why = CauseText.Because(stall.Cause ?? new Blocker(StallCause.NotIdentified, 0, []))
+        let why = stall.IsPlanned ? ", as planned"
+            : CauseText.Because(stall.Cause ?? new Blocker(StallCause.NotIdentified, 0, []))
         select new Chapter(stall.Simulated.From!.Value, stall.Cause is null ? ChapterKind.Cause : ChapterKind.Trouble,
             $"{stall.Stage} stops for {Figure.Duration(stall.Length.Seconds)}{why}.")
-        { Series = new EventSeries($"stalls of {Strings.NameOf(stall.Stage)}", IsPartial: true) };
+        {
+            Series = new EventSeries($"stalls of {Strings.NameOf(stall.Stage)}", IsPartial: true),
+            Outcome = OutcomeOf(stall),
+        };
+
+    private bool IsInHeadline(Disruption one) =>
+        !IsHalted && (one == Main || one == Array.Find(Disruptions, IsPlanned));
+
+    /// <summary>Null unless an Answer has the stall's length, and the headline lacks it.</summary>
+    private string? OutcomeOf(RunStall? stall) =>
+        Answered.Contains(stall) && !stall!.IsSymptom ? SizedOutcome.Of(stall).Clause : null;
 
     private bool IsToldAsOverload(Disruption one) => one.Of is StalledStage.Execution && (run.Health?.Overloads ?? [])
         .Any(overload => overload.Stage is LoadedStage.Execution && overload.During.Overlaps(one.During));
@@ -149,8 +168,8 @@ internal sealed partial class TroubleChapters(
             yield break;
         }
 
-        bool isNotable = IsGrave(one) || IsPlanned(one) || (!IsShort(one)
-            && one == Disruptions.Where(other => other.Of == one.Of).MaxBy(other => other.Held));
+        bool isNotable = IsGrave(one) || IsPlanned(one) || Answered.Contains(StallOf(one))
+            || (!IsShort(one) && one == Disruptions.Where(other => other.Of == one.Of).MaxBy(other => other.Held));
         ChapterKind kind = isNotable ? ChapterKind.Trouble : ChapterKind.Detail;
         if (isMain || Precedes(one)) kind = ChapterKind.Cause;
         bool hasEnd = one == Main || IsGrave(one) || !one.HasLength;
@@ -259,6 +278,15 @@ internal sealed partial class TroubleChapters(
             Block = first.Height,
         };
     });
+
+    private IEnumerable<Chapter> Exposures()
+    {
+        if (SizedOutcome.FindSpared(run) is not [var first, ..] cases) yield break;
+        string[] nodes = [.. cases.Select(found => found.Node)];
+        string text = $"{words.Clause(nodes, "run the wrong rules")}, and only chance prevents a divergence";
+        yield return new Chapter(first.Exposure!.Value.From, ChapterKind.Trouble, Sentence(text))
+        { Nodes = nodes, Series = EventSeries.Unique, Outcome = $"{Count(nodes.Length, "node")} ran the wrong rules" };
+    }
 
     private IEnumerable<Chapter> Stuck() =>
         from same in (run.Divergence?.Cases ?? []).Where(one => one.IsStuck)

@@ -14,7 +14,7 @@ internal static class HealthJson
         Repairs = "repairs_ns", RealTime = "realTimeBlocks_ns", Late = "lateShare", Crashes = "crashes",
         Keyless = "keyless", Overloads = "overloads", Load = "load", Drops = "drops",
         ErrorSeconds = "scheduleError_s", Clocks = "wrongClocks", Fates = "fates", Held = "heldRollouts",
-        WorstLoss = "worstLoss";
+        WorstLoss = "worstLoss", Nodes = "nodes", KeylessNames = "keylessNodes";
 
     public static JsonObject? Of(Health? health)
     {
@@ -32,6 +32,8 @@ internal static class HealthJson
             (Late, health.LateShare),
             (Crashes, Rows(health.Crashes, one => new JsonArray(one.Node, one.Cause.ToString(), one.Count))),
             (Keyless, health.Keyless is { } keyless ? new JsonArray(keyless.Nodes, keyless.Participants) : null),
+            (KeylessNames, Rows(health.Keyless?.Each ?? [], node => new JsonArray(node.Name, node.Why.ToString()))),
+            (Nodes, health.Nodes is { } nodes ? new JsonArray([.. nodes.Select(Row)]) : null),
             (Overloads, Rows(health.Overloads, LoadJson.Of)),
             (Load, health.Load is { } load ? LoadJson.Of(load) : null),
             (Drops, health.Drops is not { } drops ? null
@@ -77,7 +79,11 @@ internal static class HealthJson
             LateShare = Member(Late)?.GetDouble(),
             Crashes = List(Crashes, row =>
                 new NodeCrashes(string.Intern(row[0].GetString()!), Named<CrashCause>(row[1]), row[2].GetInt32())),
-            Keyless = Member(Keyless) is { } keyless ? new(keyless[0].GetInt32(), keyless[1].GetInt32()) : null,
+            Keyless = Member(Keyless) is not { } keyless ? null : new(keyless[0].GetInt32(), keyless[1].GetInt32())
+            {
+                Each = List(KeylessNames, row => (string.Intern(row[0].GetString()!), Named<KeyLack>(row[1]))),
+            },
+            Nodes = Member(Nodes) is null ? null : List(Nodes, FateOf),
             Overloads = List(Overloads, LoadJson.OverloadOf),
             Load = Member(Load) is { } load ? LoadJson.CourseOf(load) : null,
             Drops = List(Drops, one => one.GetInt64()) is [var all, var transactions, var guaranteed]
@@ -98,8 +104,7 @@ internal static class HealthJson
             Awaited = List(Awaited, row =>
                 new AwaitedNode(row[0].GetInt32(), Time(row[1]), Named<StopCause>(row[2]), Time(row[3]))),
             UnsealedActions = List(Actions, Time),
-            Repairs = List(Repairs, row =>
-                new Outage(Time(row[0]), row[1].ValueKind is JsonValueKind.Null ? null : Time(row[1]))),
+            Repairs = List(Repairs, row => new Outage(Time(row[0]), OptionalTime(row[1]))),
             RealTimeBlocks = List(RealTime, Time) is [var from, var at, var until] ? new(from, at, until) : null,
         };
 
@@ -126,6 +131,22 @@ internal static class HealthJson
             Planned = row.GetArrayLength() == 4 ? null
                 : new PauseBudget(Named<WaitKind>(row[4]), Duration(row[5]), Duration(row[6])),
         };
+
+    private static JsonArray Row(NodeFate fate) => new(fate.Node, fate.Role.ToString(), fate.Kind.ToString(),
+        fate.Ending.ToString(), fate.BackAt?.Nanoseconds, fate.EndedAt?.Nanoseconds, fate.SwitchedAt?.Nanoseconds,
+        fate.IsRandom);
+
+    private static NodeFate FateOf(JsonElement row) =>
+        new(string.Intern(row[0].GetString()!), Named<Role>(row[1]), Named<FateKind>(row[2]), Named<FateEnding>(row[3]))
+        {
+            BackAt = OptionalTime(row[4]),
+            EndedAt = OptionalTime(row[5]),
+            SwitchedAt = OptionalTime(row[6]),
+            IsRandom = row[7].GetBoolean(),
+        };
+
+    private static SimTime? OptionalTime(JsonElement value) =>
+        value.ValueKind is JsonValueKind.Null ? null : Time(value);
 
     private static SimTime Time(JsonElement value) => new(value.GetInt64());
 

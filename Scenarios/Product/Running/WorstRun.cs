@@ -1,5 +1,6 @@
 using System.Threading;
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Measures;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;
@@ -7,16 +8,19 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>Chooses the run whose story <c>explain</c> tells.</summary>
-internal static class WorstRun
+/// <summary>The run whose story <c>explain</c> tells.</summary>
+/// <param name="Choice">How it was chosen, to follow its name.</param>
+internal sealed record WorstRun(PlannedRun Run, string Choice = "")
 {
+    /// <summary>The outcomes by which other runs are worse, each with its worst run.</summary>
+    public IReadOnlyList<(PlannedRun Run, SizedOutcome Outcome)> Others { get; private init; } = [];
+
     /// <summary>The worst of the selected runs that are cached. If none is, all are simulated first.</summary>
-    /// <returns>The run, and how it was chosen, to follow its name.</returns>
-    public static (PlannedRun Run, string Choice) Of(RunOptions options, TextWriter error, CancellationToken cancel)
+    public static WorstRun Of(RunOptions options, TextWriter error, CancellationToken cancel)
     {
         Selection asked = options.Selection;
         var file = ScenarioFile.Load(options.File, asked);
-        if (Selected(Plan.Sample(file, asked.Seed)) is [var only]) return (only, "");
+        if (Selected(Plan.Sample(file, asked.Seed)) is [var only]) return new(only);
         RunLimits.RefuseReport(file, asked);
         IReadOnlyList<PlannedRun> runs = Selected(Plan.Of(file));
         var store = RecordStore.In(options.Out, line => error.Write(line + "\n"));
@@ -25,10 +29,10 @@ internal static class WorstRun
         if (runs.Any(IsCached))
         {
             int cached = runs.Count(IsCached);
-            PlannedRun worst = runs.FirstOrDefault(run => store.HasViolation(run.Id))
-                ?? Among(runs.Where(IsCached), store.Find);
-            return (worst, Invariant($" (the worst of {cached} ")
-                + (cached == runs.Count ? "runs)" : Invariant($"cached, out of {runs.Count} runs)")));
+            string choice = Invariant($" (the worst of {cached} ")
+                + (cached == runs.Count ? "runs)" : Invariant($"cached, out of {runs.Count} runs)"));
+            return runs.FirstOrDefault(run => store.HasViolation(run.Id)) is { } violating ? new(violating, choice)
+                : Among(runs.Where(IsCached), store.Find) with { Choice = choice };
         }
 
         error.Write(Invariant($"simulating {runs.Count} runs to find the worst; after 'run', they would be cached\n"));
@@ -37,11 +41,11 @@ internal static class WorstRun
         foreach (PlannedRun[] some in runs.Chunk(16 * options.Workers))
         {
             memory.Simulate(file, some, _ => { }, cancel);
-            if (Array.Find(some, run => memory.FailureOf(run) is { IsResult: true }) is { } broken) return (broken, "");
+            if (Array.Find(some, run => memory.FailureOf(run) is { IsResult: true }) is { } broken) return new(broken);
             foreach (PlannedRun run in some) records[run.Key] = memory.Find(run)?.Compact();
         }
 
-        return (Among(runs, run => records[run.Key]), Invariant($" (the worst of {runs.Count} runs)"));
+        return Among(runs, run => records[run.Key]) with { Choice = Invariant($" (the worst of {runs.Count} runs)") };
 
         bool IsCached(PlannedRun run) => store.Has(run.Id) || store.HasViolation(run.Id);
 
@@ -52,8 +56,18 @@ internal static class WorstRun
     }
 
     /// <summary>The worst of some runs. One without a record has failed, and has no story.</summary>
-    public static PlannedRun Among(IEnumerable<PlannedRun> runs, Func<PlannedRun, RunRecord?> find) =>
-        runs.MaxBy(run => find(run) is { } record
-            ? (true, Symptoms.StoryRank(RunCompletion.CompleteAlone(run, record).Measurement))
-            : (false, default))!;
+    public static WorstRun Among(IEnumerable<PlannedRun> runs, Func<PlannedRun, RunRecord?> find)
+    {
+        var all = (
+            from run in runs
+            let record = find(run)
+            let measured = record is null ? null : RunCompletion.CompleteAlone(run, record).Measurement
+            select (Run: run, Rank: measured is null ? default : (true, Symptoms.StoryRank(measured)),
+                Outcomes: measured is null ? [] : SizedOutcome.Find(measured))).ToArray();
+        var worst = all.MaxBy(judged => judged.Rank);
+        return new WorstRun(worst.Run)
+        {
+            Others = [.. SizedOutcome.FindWorse(all.Select(judged => (judged.Run, judged.Outcomes)), worst.Outcomes)],
+        };
+    }
 }

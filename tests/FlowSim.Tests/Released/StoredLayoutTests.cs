@@ -35,7 +35,7 @@ public sealed class StoredLayoutTests
         byte[] text = Encoding.UTF8.GetBytes(string.Join(' ', members.Order(StringComparer.Ordinal)));
 
         Assert.That((RecordText.Format, ShardFile.Format, Convert.ToHexStringLower(SHA256.HashData(text))[..12]),
-            Is.EqualTo(("flowsim-run/4", "flowsim-shard/2", "6662e2f46ada")), Advice);
+            Is.EqualTo(("flowsim-run/4", "flowsim-shard/2", "d3babb4b8873")), Advice);
     }
 
     /// <summary>A new cell in a row shows as a difference from the stored rows, until the migration adds it.</summary>

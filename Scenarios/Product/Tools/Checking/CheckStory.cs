@@ -21,7 +21,7 @@ internal static class CheckStory
             .Concat(Changed(run => run.NewlyWrong.Any())).Where(IsTroubled)];
         if (failing.Length == 0) failing = [.. Changed(run => run.HasParted).Where(IsTroubled)];
         if (failing.Length == 0) return check;
-        PlannedRun worst = WorstRun.Among(failing, records.Find);
+        PlannedRun worst = WorstRun.Among(failing, records.Find).Run;
         try
         {
             RunStory story =

@@ -1,0 +1,116 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Epochs;
+using FlowSim.Faults;
+using FlowSim.ProtocolState;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Causes;
+
+/// <summary>Knows which consensus nodes have an epoch's random beacon key, and notes those that lack it.</summary>
+internal sealed class BeaconKeyWatch(RunSpec spec, CourseRecorder course)
+{
+    private readonly NodeFault[] losses = [.. spec.NodeFaults.Where(fault => fault.Effect.Loses > DiskLoss.Nothing)];
+
+    /// <summary>When each node last got a share, by the group keys that the run's DKGs made.</summary>
+    private readonly Dictionary<ulong, Dictionary<int, SimTime>> shares = [];
+
+    /// <summary>The nodes that did not carry their key into an epoch that was recovered outside epoch fallback mode.
+    /// Only leaving that mode, or a restart before the epoch, recovers a key.</summary>
+    private readonly HashSet<(int Node, ulong Epoch)> unrecovered = [];
+
+    private readonly HashSet<(int Node, ulong Epoch)> noted = [];
+    private EpochState? epochs;
+
+    /// <summary>When nodes got the keys of the root epoch, which come from no DKG of the run.</summary>
+    private SimTime rootAt;
+
+    /// <inheritdoc cref="Health.Keyless"/>
+    public KeylessNodes? Keyless { get; private set; }
+
+    /// <summary>The participants of all successful DKGs, and those that had a key at the commit. A share that comes
+    /// later is unsafe to use.</summary>
+    public (int Participants, int Holders) Dkgs { get; private set; }
+
+    public void On(int node, Notice notice, SimTime at)
+    {
+        switch (notice)
+        {
+            case Notice.DkgEnded { HasShare: true, GroupKey: var key }:
+                shares.TryAdd(key, []);
+                shares[key][node] = at;
+                break;
+            case Notice.Sporked:
+                shares.Clear();
+                (epochs, rootAt) = (null, at);
+                break;
+            case Notice.Started when epochs is not null:
+                if (epochs.Next is { } next) unrecovered.Remove((node, next.Counter));
+                if (losses.Any(fault => fault.Nodes.Contains(node))) Count(at);
+                break;
+        }
+    }
+
+    /// <summary>Handles the epochs of a newly finalized block.</summary>
+    public void Follow(EpochState after, SimTime at)
+    {
+        EpochState? before = epochs;
+        if (ReferenceEquals(before, after)) return;
+        epochs = after;
+        if (before?.Phase is EpochPhase.Setup && after.Next is { Commit: { } commit } next
+            && commit.GroupKey == after.Current.Commit!.GroupKey)
+            unrecovered.UnionWith(next.Active(Role.Consensus).Select(node => (node.Index, next.Counter)));
+        bool endsDkg = before is { IsFallback: false }
+            && EpochChanges.Between(before, after).Contains(EpochChange.CommittedPhaseStarted);
+        if (endsDkg) CountDkg(after.Next!, at);
+        Count(at);
+    }
+
+    /// <summary>Whether a committee member has the key for a view's epoch.</summary>
+    public bool HasKey(int node, View view, SimTime at) =>
+        (view > epochs?.Current.FinalView ? epochs!.Next : epochs?.Current) is not { Commit: not null } epoch
+        || FindLack(node, epoch, at) is null;
+
+    private KeyLack? FindLack(int node, EpochEntry epoch, SimTime at)
+    {
+        // A recovery's commit reuses a key, of which a new member has no share.
+        bool isNew = spec.Nodes[node].HasBeaconKey && !BeaconKeys.IsHolder(epoch.Commit, new NodeId(node));
+        if (isNew || unrecovered.Contains((node, epoch.Counter))) return KeyLack.NotRecovered;
+        SimTime since = rootAt;
+        bool isOfDkg = shares.TryGetValue(epoch.Commit!.GroupKey, out Dictionary<int, SimTime>? holders);
+        if (isOfDkg && !holders!.TryGetValue(node, out since)) return KeyLack.MissedDkg;
+
+        // A node with an empty disk gets the root epoch's key from its bootstrap files again.
+        bool isLost = losses.Any(fault => fault.Nodes.Contains(node) && since <= fault.During.From
+            && fault.During.From <= at && (isOfDkg || fault.Effect.Loses is DiskLoss.BeaconKeys));
+        return isLost ? KeyLack.LostKeys : null;
+    }
+
+    private void CountDkg(EpochEntry epoch, SimTime at)
+    {
+        int[] members = [.. epoch.Setup.Participants
+            .Where(member => member is { Role: Role.Consensus, InitialWeight: > 0 }).Select(member => member.Id.Index)];
+        Dkgs = (Dkgs.Participants + members.Length,
+            Dkgs.Holders + members.Count(node => FindLack(node, epoch, at) is null));
+    }
+
+    private void Count(SimTime at)
+    {
+        Count(epochs!.Current, at);
+        if (epochs.Next is { Commit: not null } next) Count(next, at);
+    }
+
+    private void Count(EpochEntry epoch, SimTime at)
+    {
+        IReadOnlyList<NodeId> members = epoch.Active(Role.Consensus);
+        List<(string Name, KeyLack Why)> lacking = [];
+        foreach (int node in members.Select(member => member.Index).Order())
+        {
+            if (FindLack(node, epoch, at) is not { } why) continue;
+            lacking.Add((spec.Nodes[node].Name, why));
+            if (noted.Add((node, epoch.Counter))) course.LacksKey(node, epoch.Counter, why, at);
+        }
+
+        KeylessNodes keyless = new(lacking.Count, members.Count) { Each = lacking };
+        if (keyless.Share > (Keyless?.Share ?? 0)) Keyless = keyless;
+    }
+}

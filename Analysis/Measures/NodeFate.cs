@@ -1,0 +1,59 @@
+namespace FlowSim.Analysis.Measures;
+
+/// <summary>Why a scenario singles a node out. Of two that coincide, the later one counts. Run records and result.json
+/// have the names.</summary>
+internal enum FateKind : byte { CutOff, Offline, Late, Restored, Joining, Leaving, Ejected }
+
+/// <summary>What became of such a node, the gravest last. Run records and result.json have the names.</summary>
+internal enum FateEnding : byte
+{
+    Left,
+    CaughtUp,
+
+    /// <summary>The run ended before the node's last epoch did, or before its late operator returned.</summary>
+    Pending,
+
+    /// <summary>It is back and misses no block, but there has been none to process since.</summary>
+    Idle,
+
+    Offline,
+    Behind,
+
+    /// <summary>It diverged, and was correct again by the end.</summary>
+    Repaired,
+
+    Stuck,
+    Diverged,
+}
+
+/// <summary>What became of a node after one event of its scenario. Times are simulated.</summary>
+internal sealed record NodeFate(string Node, Role Role, FateKind Kind, FateEnding Ending)
+{
+    /// <summary>When it first ran again, or bootstrapped from its snapshot; null if it never did.</summary>
+    public SimTime? BackAt { get; init; }
+
+    /// <summary>When it caught up or diverged; null for any other ending.</summary>
+    public SimTime? EndedAt { get; init; }
+
+    /// <summary>When a joining node became a member, or a leaving one ceased to be; otherwise null.</summary>
+    public SimTime? SwitchedAt { get; init; }
+
+    /// <summary>Whether such events recur at random times. This is then the node's gravest.</summary>
+    public bool IsRandom { get; init; }
+
+    /// <summary>The time from its return until it caught up; null unless it did.</summary>
+    public SimDuration? CatchUp => Ending is FateEnding.CaughtUp ? EndedAt - BackAt : null;
+}
+
+/// <summary>Why a consensus node lacks an epoch's random beacon key. Run records store the name and the number.
+/// </summary>
+internal enum KeyLack : byte { MissedDkg, LostKeys, NotRecovered }
+
+/// <summary>How many of an epoch's consensus nodes lacked its random beacon key.</summary>
+internal sealed record KeylessNodes(int Nodes, int Participants)
+{
+    /// <summary>Each of them; empty if only their number is stored.</summary>
+    public IReadOnlyList<(string Name, KeyLack Why)> Each { get; init; } = [];
+
+    public double Share => Nodes / (double)Participants;
+}

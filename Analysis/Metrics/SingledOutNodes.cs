@@ -1,0 +1,88 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Contracts;
+using FlowSim.Faults;
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Tells from a run's inputs which events single a node out. Rollouts and the background of random outages and
+/// crashes do not.</summary>
+internal sealed class SingledOutNodes(RunSpec spec)
+{
+    public static readonly Requirement Any = new(
+        "a node that is offline, cut off, late or restored, or that joins or leaves",
+        spec => spec.NodeFaults.Any(fault => fault.Effect.KeepsAway) || spec.LinkFaults.Any(fault => fault.LosesAll)
+            || spec.Nodes.Any(node => node is { FirstEpoch: > 0 } or { LastEpoch: < int.MaxValue })
+            || spec.Protocol?.Governance.Any(act => act.Call is ContractCall.Emit { Event: ServiceEvent.EjectNode })
+                is true
+            || (spec.Upgrade is { } upgrade && HasMishap(upgrade)));
+
+    private readonly NodeFault[] faults = [.. spec.NodeFaults.Where(fault => fault.Effect.KeepsAway)];
+
+    private IReadOnlyList<OperatorAct> Acts => spec.Upgrade?.Acts ?? [];
+
+    /// <summary>The events whose times the inputs give, in order.</summary>
+    public IEnumerable<(SimTime At, int Node, FateKind Kind)> Planned() =>
+        Enumerable.Range(0, spec.Nodes.Count).SelectMany(Planned, (node, due) => (due.At, node, due.Kind))
+            .OrderBy(due => due.At);
+
+    /// <summary>When pauses end, in order. No notice tells that.</summary>
+    public IEnumerable<(SimTime At, int Node)> Resumptions() =>
+        from fault in faults
+        where fault.Effect.IsFrozen
+        from node in fault.Nodes.Members.ToArray()
+        orderby fault.During.Until
+        select (fault.During.Until, node);
+
+    public bool IsHeldOffline(int node, SimTime at) =>
+        faults.Any(fault => fault.Nodes.Contains(node) && fault.During.Contains(at));
+
+    /// <summary>The event that a node's notice begins, and whether such events are random; null for none.</summary>
+    public (FateKind Kind, bool IsRandom)? Find(int node, Notice notice, SimTime at)
+    {
+        if (spec.Upgrade is not { } upgrade) return null;
+        RestartPlan? restarts = upgrade.Operators.Restarts?.Nodes.Contains(node) is true
+            ? upgrade.Operators.Restarts
+            : null;
+        return notice switch
+        {
+            Notice.Restored { Backup: not null } or Notice.Cloned when HasAct(act => act.ReplacesDisk && act.At <= at)
+                && (upgrade.Operators.Restores is null || notice is Notice.Cloned || HasAct(act => act.At == at)) =>
+                (FateKind.Restored, false),
+            Notice.Restored { Backup: not null } when upgrade.Operators.Restores is not null =>
+                (FateKind.Restored, true),
+            Notice.Ending when HasAct(act => act.Restarts && act.At == at) => (FateKind.Offline, false),
+            Notice.Ending { Cause: StopCause.Outage } => (FateKind.Offline, restarts?.MeanUptime is not null),
+            // Restarts of all nodes are background, like random crashes.
+            Notice.Ending { Cause: StopCause.Crash } when restarts?.Nodes.Members.Length < spec.Nodes.Count =>
+                (FateKind.Offline, restarts.MeanUptime is not null),
+            Notice.Ending { Cause: StopCause.Outdated } when MayMissWave(upgrade, node) => (FateKind.Late, false),
+            _ => null,
+        };
+
+        bool HasAct(Func<OperatorAct, bool> isMeant) => Acts.Any(act => act.Nodes.Contains(node) && isMeant(act));
+    }
+
+    private static bool HasMishap(UpgradeSpec upgrade) => upgrade.Acts.Any(act => act.Restarts)
+        || upgrade is { Late: not null } or { Operators: { Restores: not null } or { Restarts: not null } }
+        || upgrade.Rollouts.Any(rollout => rollout.NeverPerMillion > 0);
+
+    private static bool MayMissWave(UpgradeSpec upgrade, int node) => upgrade.Rollouts.Any(rollout =>
+        rollout is { NeverPerMillion: > 0, Restarts: true } && rollout.Nodes.Contains(node));
+
+    /// <summary>A cut has its end here, as only then is it known which side fell behind.</summary>
+    private IEnumerable<(SimTime At, FateKind Kind)> Planned(int node)
+    {
+        if (spec.Nodes[node].TwinOf is not null) yield break;
+        if (spec.Nodes[node].FirstEpoch > 0) yield return (SimTime.Zero, FateKind.Joining);
+        if (spec.Upgrade?.Late?.Nodes.Contains(node) is true) yield return (SimTime.Zero, FateKind.Late);
+        foreach (NodeFault fault in faults.Where(fault => fault.Nodes.Contains(node)))
+            yield return (fault.During.From, FateKind.Offline);
+        LinkFault[] cuts = [.. spec.LinkFaults.Where(fault => fault.LosesAll && fault.Receivers.Contains(node))];
+        foreach (SimTime end in cuts.Select(cut => cut.During.Until).Distinct())
+        {
+            if (!cuts.Any(cut => cut.During.Contains(end))) yield return (end, FateKind.CutOff);
+        }
+    }
+}

@@ -1,0 +1,98 @@
+using FlowSim.Analysis.Measures;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The chapters of a run's story on the nodes that its scenario singles out, and on missing beacon keys.
+/// </summary>
+/// <remarks>Switchovers, divergences and stuck nodes have chapters of their own.</remarks>
+internal sealed class FateChapters(Measurement run, RecordedTimeline timeline, StoryWords words)
+{
+    /// <summary>A group with more times has one chapter, with the first and the last.</summary>
+    private const int MostTimes = 4;
+
+    public IEnumerable<Chapter> All() =>
+    [
+        .. (run.Health?.Nodes ?? []).Where(fate => TimeOf(fate) > SimTime.Zero).OrderBy(TimeOf)
+            .GroupBy(fate => (fate.Kind, fate.Ending, fate.BackAt is null)).SelectMany(OfGroup),
+        .. Keyless(),
+    ];
+
+    private IEnumerable<Chapter> OfGroup(IEnumerable<NodeFate> fates)
+    {
+        NodeFate[][] alike = [.. fates
+            .GroupBy(fate => (words.Time(TimeOf(fate)!.Value), CatchUp([fate])), (_, same) => same.ToArray())];
+        return alike.Length <= MostTimes ? alike.Select(Tell) : [Tell([.. fates])];
+    }
+
+    /// <summary>Null for a fate that other chapters tell in full.</summary>
+    private SimTime? TimeOf(NodeFate fate) => fate switch
+    {
+        { Kind: FateKind.Ejected } => fate.SwitchedAt,
+
+        // The chapter of a fault says if it has no end.
+        { BackAt: null, Ending: FateEnding.Offline or FateEnding.Pending, Kind: not FateKind.Offline } =>
+            timeline.EndedAt,
+        _ => fate.BackAt,
+    };
+
+    private Chapter Tell(NodeFate[] same)
+    {
+        string[] nodes = [.. same.Select(fate => fate.Node).Distinct()];
+        (SimTime first, SimTime last) = (TimeOf(same[0])!.Value, TimeOf(same[^1])!.Value);
+        string until = words.Time(first) == words.Time(last) ? "" : $" (the last at {words.Time(last)})";
+        string? sequel = Sequel(same);
+        string text = words.Clause(nodes, Predicate(same[0])) + until
+            + (sequel is null ? "" : $", and {(nodes is [_] ? Strings.Singular(sequel) : sequel)}");
+        return new Chapter(first, ChapterKind.Outcome, StoryWords.Sentence(text))
+        {
+            Nodes = nodes,
+            Series = new EventSeries("fates of nodes", MostTimes),
+        };
+    }
+
+    private static string Predicate(NodeFate fate) => fate switch
+    {
+        { Kind: FateKind.Ejected } => "are ejected",
+        { Kind: FateKind.Leaving } => "have yet to leave",
+        { BackAt: null, Ending: FateEnding.Offline } => "are still offline",
+        { BackAt: null, Kind: FateKind.Joining } => "have yet to get a snapshot",
+        { BackAt: null } => "wait for the late upgrade until the end",
+        { Kind: FateKind.Joining } => "bootstrap from a snapshot",
+        { Kind: FateKind.Restored } => "are back with a restored disk",
+        { Kind: FateKind.CutOff } => "are connected again",
+        _ => "are back",
+    };
+
+    private string? Sequel(NodeFate[] same) => same[0] switch
+    {
+        { BackAt: null } => null,
+        { Ending: FateEnding.CaughtUp } => $"catch up{CatchUp(same)}",
+        { Ending: FateEnding.Behind } => "have not caught up by the end",
+        { Ending: FateEnding.Idle } => "have no new block to process",
+        { Ending: FateEnding.Offline } => "are offline again at the end",
+        _ => null,
+    };
+
+    private string CatchUp(NodeFate[] same) => run.Clock is not null ? ""
+        : FateText.CatchUp([.. same.Select(fate => fate.CatchUp?.TotalSeconds).OfType<double>()]).Text;
+
+    /// <summary>A node that lacks the keys of several epochs for one reason has one chapter.</summary>
+    private IEnumerable<Chapter> Keyless() =>
+        from own in timeline.Events.Where(entry => entry.Kind is LandmarkKind.Keyless)
+            .GroupBy(entry => (entry.Node, Why: (KeyLack)entry.Block))
+        group own.First() by (own.Key.Why, Epochs: NameEpochs([.. own.Select(entry => entry.Value)]),
+            Time: words.Time(own.First().At)) into same
+        let nodes = words.Names(same.Select(entry => entry.Node))
+        let predicate = $"have no beacon key for {same.Key.Epochs}, {CauseText.WhyKeyless(same.Key.Why)}"
+        select new Chapter(same.First().At, ChapterKind.Outcome,
+            StoryWords.Sentence(words.Clause(nodes, predicate)))
+        { Nodes = nodes, Marked = nodes, Series = new EventSeries("occasions on which nodes lack a beacon key") };
+
+    private static string NameEpochs(long[] epochs) => epochs switch
+    {
+        [var only] => Invariant($"epoch {only}"),
+        [var first, var second] => Invariant($"epochs {first} and {second}"),
+        _ => Invariant($"{epochs.Length} epochs from epoch {epochs[0]} on"),
+    };
+}

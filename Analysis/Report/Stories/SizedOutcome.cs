@@ -1,0 +1,93 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using static FlowSim.Analysis.Report.Strings;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Something that an Answer tells, as one run had it.</summary>
+/// <param name="Kind">What it shares with the same outcome of other runs.</param>
+/// <param name="Size">Greatest in the run that is worst by it.</param>
+internal sealed record SizedOutcome(object Kind, double Size, string Clause)
+{
+    /// <summary>A run's outcomes, the gravest first.</summary>
+    public static SizedOutcome[] Find(Measurement run) =>
+        run.ForkedSince is not null ? [.. Harms(run).Take(1)]
+        : [.. Harms(run), .. Shortfalls(run), .. RunStalls.LongestByStage(run).Select(Of), .. Costs(run)];
+
+    public static SizedOutcome Of(RunStall stall) => new((stall.Stage, stall.IsPlanned), stall.Length.Seconds.Value,
+        $"{NameOf(stall.Stage)} {(stall.IsPlanned ? "paused" : "stalled")} "
+        + $"for {Figure.Duration(stall.Length.Seconds)}");
+
+    /// <summary>The outcomes by which other runs are worse than the one that is told, each with its worst run.
+    /// </summary>
+    public static IEnumerable<(TRun Run, SizedOutcome Outcome)> FindWorse<TRun>(
+        IEnumerable<(TRun Run, SizedOutcome[] Outcomes)> runs, SizedOutcome[] told) =>
+        from same in runs.SelectMany(run => run.Outcomes, (run, outcome) => (run.Run, Outcome: outcome))
+            .GroupBy(found => found.Outcome.Kind)
+        let worst = same.MaxBy(found => found.Outcome.Size)
+        where !told.Any(own =>
+            own.Kind.Equals(same.Key) && (own.Size >= worst.Outcome.Size || own.Clause == worst.Outcome.Clause))
+        select worst;
+
+    /// <summary>What the plan did not achieve. No event marks that, so a story has it in its headline.</summary>
+    public static IEnumerable<SizedOutcome> Shortfalls(Measurement run)
+    {
+        // A halt says all.
+        if (RunStalls.HasHalt(run)) yield break;
+        if (WindowValues.IsNotActivated(run))
+            yield return new(nameof(WindowValues.IsNotActivated), 0, "the upgrade did not complete");
+        foreach (HeldRollout held in run.HeldRollouts)
+        {
+            yield return new((nameof(HeldRollout), held.Image), held.Planned - held.Restarted,
+                Invariant($"the rollout of {held.Image} stopped at {held.Restarted} of {Count(held.Planned, "node")}"));
+        }
+
+        if (run[WindowMetrics.MissedEpoch.Name] > 0 && run.Health?.Fallback is null)
+            yield return new(WindowMetrics.MissedEpoch, 0, "the next epoch did not start");
+    }
+
+    /// <summary>The nodes that ran the wrong rules in a run in which none diverged.</summary>
+    public static DivergenceCase[] FindSpared(Measurement run) => run.Divergence is { DivergedNodes: 0 } log
+        ? [.. log.Cases.Where(found => found.Exposure is not null).OrderBy(found => found.Exposure!.Value.From)
+            .DistinctBy(found => found.Node)]
+        : [];
+
+    private static IEnumerable<SizedOutcome> Harms(Measurement run)
+    {
+        // Stalls and losses follow, whether or not they are symptoms.
+        foreach (RunSymptom symptom in Symptoms.Alone(run).Where(found => !found.IsConsequence && found.Kind is
+            not (>= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall)))
+        {
+            // A halt that outlasts its run is no worse in a longer one.
+            double size = symptom.Kind is SymptomKind.Halt && symptom.Size?.Bound is Statistics.Bound.AtLeast
+                ? double.MaxValue
+                : Math.Abs(symptom.Size?.Value ?? symptom.Nodes.Count);
+            SharedSymptom alone = new(symptom.Kind, [symptom], 1);
+            yield return new(symptom.Kind, size, SymptomText.Clause(alone).Text);
+        }
+
+        if (run.Divergence?.DivergedNodes is > 0 and int diverged)
+            yield return new(nameof(run.Divergence), diverged, $"{Count(diverged, "node")} diverged");
+        if (FindSpared(run).Length is > 0 and int spared)
+            yield return new(nameof(FindSpared), spared, $"{Count(spared, "node")} ran the wrong rules");
+        if (run.Health?.Keyless is { } keyless)
+            yield return new(nameof(KeylessNodes), keyless.Share, $"{Count(keyless.Nodes, "node")} had no beacon key");
+    }
+
+    private static IEnumerable<SizedOutcome> Costs(Measurement run)
+    {
+        if (LossText.HasLoss(run)) yield return new(nameof(Loss), run.Health!.Fates!.Failed, LossText.Amount([run]));
+        if (LossText.HasFailedScripts(run) && LossText.CountFailedScripts(run) is var scripts)
+            yield return new(nameof(scripts), scripts.Value, $"{LossText.SayScripts(scripts)} failed");
+        foreach (var same in (run.Health?.Nodes ?? []).GroupBy(fate => (fate.Kind, fate.Ending)))
+        {
+            double[] seconds = [.. same.Select(fate => fate.CatchUp?.TotalSeconds).OfType<double>()];
+            if (same.Key.Ending is FateEnding.Behind)
+                yield return new(same.Key, 0, $"{same.First().Node} had not caught up by the end");
+            else if (seconds is not [] && run.Clock is null)
+                yield return new(same.Key, seconds.Max(), $"a node caught up{FateText.CatchUp([seconds.Max()])}");
+        }
+    }
+}

@@ -1,0 +1,22 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>A node's fate in one run, as result.json has it. Times are real seconds, and null for what did not happen.
+/// </summary>
+/// <param name="CatchUpSeconds">Also null under time compression, with which a node misses fewer blocks.</param>
+/// <param name="SwitchSeconds">When it became a member, or ceased to be one.</param>
+internal sealed record NodeFateResult(ulong Seed, string Node, Role Role, FateKind Kind, FateEnding Ending,
+    bool IsRandom, double? BackSeconds, double? CatchUpSeconds, double? DivergedSeconds, double? SwitchSeconds)
+{
+    public static IEnumerable<NodeFateResult> Of(Measurement run) =>
+        from fate in run.Health?.Nodes ?? []
+        let divergedAt = fate.CatchUp is null ? fate.EndedAt : null
+        select new NodeFateResult(run.Key.Seed, fate.Node, fate.Role, fate.Kind, fate.Ending, fate.IsRandom,
+            Seconds(run, fate.BackAt), run.Clock is null ? fate.CatchUp?.TotalSeconds : null, Seconds(run, divergedAt),
+            Seconds(run, fate.SwitchedAt));
+
+    private static double? Seconds(Measurement run, SimTime? simulated) =>
+        simulated is { } at ? RunClock.RealTime(run, at).TotalSeconds : null;
+}
