@@ -93,7 +93,11 @@ internal sealed class CurveVerdicts(ScenarioResult result)
             bool isBest = symptoms is "" && !NoVerdict.IsOnlyBound(level.Result, decision, only);
             string despite = symptoms is "" ? "" : $" ({symptoms})";
             if (outside == decision.Ranking.Count - 1)
-                return $"only {Named(leaders)} is shown to meet the limits{despite}";
+            {
+                string standing = LimitText.Exemption(result, decision, only) ?? "is shown to meet the limits";
+                return $"only {Named(leaders)} {standing}{despite}";
+            }
+
             return $"{Named(leaders)} {(isBest ? SymptomText.IsBest(level.Result, only) : "leads")}"
                 + (outside > 0 ? " within the limits" : "") + typically + despite
                 + (worse is [] ? "" : $", but is worse in {OverrideText.Named(worse)}");

@@ -135,7 +135,7 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
         string name = names.Set(set);
         if (decision.Ranking.Count == 1) return MakeSentence($"only {name} remains");
         if (decision.Ranking.Count(placed => placed.IsEligible) == 1)
-            return MakeSentence($"only {name} {SayQualifies()}");
+            return MakeSentence($"only {name} {LimitText.Exemption(result, decision, set) ?? SayQualifies()}");
         if (Diverges(set)) return $"{Scope}{name} leads{LimitToEligible()}{Qualify()}, although its nodes diverge.";
         if (NoVerdict.Flaw(result, decision, set) is { } flaw)
             return $"{Scope}{name} leads, but {Explain(flaw).Objection}.";

@@ -63,7 +63,8 @@ internal sealed class LimitRange(ScenarioResult result)
             Point[] nearest = Nearest(points);
             yield return $"met{(isRarelyBroken ? " in typical runs" : "")} {Where(met)}"
                 + (nearest is [] ? "" : $", but not at {Joined(nearest.Select(WithLimit), "or")}");
-            if (Array.FindAll(met, IsRuledOut) is [_, ..] harmed) yield return $"met despite a halt {Where(harmed)}";
+            foreach (IGrouping<string?, Point> harmed in met.GroupBy(NameHarm).Where(same => same.Key is not null))
+                yield return $"met despite {harmed.Key} {Where([.. harmed])}";
         }
         else if (missed is not [])
         {
@@ -96,7 +97,13 @@ internal sealed class LimitRange(ScenarioResult result)
 
     private BoundResult Worst(Point point) => limits[point.Set].MaxBy(one => one.Verdict)!;
 
-    private bool IsRuledOut(Point point) => result.Problems.Any(one => one.IsHalt && one.Set == point.Set);
+    /// <summary>A level's gravest symptom, without which "met" would read as an all-clear; null for none.</summary>
+    private string? NameHarm(Point point)
+    {
+        if (result.Problems.Any(one => one.IsHalt && one.Set == point.Set)) return "a halt";
+        ScopedSymptom? gravest = SymptomLabel.Primary(result.SymptomsOf(point.Set)).FirstOrDefault();
+        return gravest is null ? null : SymptomLabel.NounOf(gravest.Symptom);
+    }
 
     /// <summary>A level with the limit that it breaks and the condition, where there are several.</summary>
     private string WithLimit(Point point)

@@ -85,6 +85,44 @@ public sealed class MeasuredCauseTests
         Assert.That(story, Does.Match($"In another run, a node caught up in .* --set executor --seed {slowest.Seed}"));
     }
 
+    [TestCase("")]
+    [TestCase("sweep: { faults.crash.count: [1, 2] }")]
+    public void A_set_that_no_limit_applies_to_is_not_said_to_meet_one(string sweep)
+    {
+        using Tiny tiny = Scenario($$"""
+            nodes: { consensus: 7, collection: 0, execution: 0, verification: 0, access: 0 }
+            faults: [ { crash: { role: consensus, count: 1 }, during: 0s.. } ]
+            duration: 3m
+            seeds: 1..8
+            decides: [wait-to-finality-p50]
+            sets: [ { name: today }, { name: slow, hotstuff-min-timeout: 4s } ]
+            limits: [ { metric: wait-to-finality-p50, max: 1s, set: today } ]
+            {{sweep}}
+            """);
+        tiny.Run();
+
+        Assert.That(tiny.LastResult!.Answer, Does.Contain("nly slow remains, but no limit applies to it"));
+    }
+
+    [Test]
+    public void A_limit_that_is_met_beside_a_symptom_names_that()
+    {
+        using Tiny tiny = Scenario("""
+            nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }
+            pipeline:
+              clusters: 1
+              switches: { required-construction-seal-approvals: 0 }
+              behaviours: [ { name: odd, of: { role: execution }, sensitivity: 0 } ]
+            duration: 90s
+            seeds: 1..6
+            sweep: { pipeline.behaviours.sensitivity: [0, 0.5] }
+            limits: [ { metric: tx-seal-p50, max: 20s } ]
+            """);
+        tiny.Run();
+
+        Assert.That(tiny.LastResult!.Answer, Does.Match(@"met despite incorrect seals? .*0\.5"));
+    }
+
     private static Tiny Scenario(string keys) => new($"""
         format: 2
         scenarios:
