@@ -92,6 +92,9 @@ internal sealed record BoundValue(Bounded? Value, UnknownCause? Cause = null)
 /// <param name="Run">Null if the run violated an invariant.</param>
 internal sealed record RunCheck(RunKey Key, Measurement? Run, BoundValue Found, BoundVerdict Verdict)
 {
+    /// <summary>The period that decided instead of the written metric; null for none.</summary>
+    public Period? Period { get; init; }
+
     /// <summary>Whether it counts against its set. A run without a case leaves a rate to the others.</summary>
     public bool Fails => Verdict is not BoundVerdict.Met && Found.Cause is not UnknownCause.NoCase;
 
@@ -114,6 +117,9 @@ internal sealed record SetCheck(SetLimit Bound, string Set, string Condition, IR
     /// <summary>Whether it is untested because the set, or its reference, cancels the condition or variant.</summary>
     public bool IsCancelled { get; init; }
 
+    /// <summary>The period that decided instead of the written metric; null for none.</summary>
+    public Period? Period { get => field ?? WorstRun?.Period; init; }
+
     /// <summary>The statistic that was judged; null if there is none, or each run was judged.</summary>
     public Estimate? Estimate { get; init; }
 
@@ -128,6 +134,8 @@ internal sealed record SetCheck(SetLimit Bound, string Set, string Condition, IR
     }
 
     /// <summary>The value that is furthest beyond the bound, or else nearest to it; null if no run has one.</summary>
-    public Bounded? Worst => Runs.Where(run => run.Found.Value is not null)
-        .MaxBy(run => (run.Verdict, Bound.Limit.Excess(run.Found.Value!.Value.Value)))?.Found.Value;
+    public Bounded? Worst => WorstRun?.Found.Value;
+
+    public RunCheck? WorstRun => Runs.Where(run => run.Found.Value is not null)
+        .MaxBy(run => Bound.Limit.Severity(run.Verdict, run.Found.Value!.Value.Value));
 }

@@ -21,6 +21,33 @@ internal sealed record BoundJudge(bool IsExpectation)
     /// <param name="reference">The same for the reference set's run, if the bound has <c>than</c>.</param>
     public RunCheck Judge(SetLimit bound, RunKey key, Measurement? run, Measurement? reference = null)
     {
+        Period[] periods = BoundPeriods.Choose(bound.Limit, run is null ? [] : [run],
+            reference is null ? [] : [reference]);
+        if (periods is []) return JudgeAsNamed(bound, key, run, reference);
+        return periods.Select(period =>
+                JudgeAsNamed(bound.In(period), key, AddStandIns(run), AddStandIns(reference)) with { Period = period })
+            .MaxBy(check => bound.Limit.Severity(check.Verdict, check.Found.Value?.Value))! with { Run = run };
+
+        Measurement? AddStandIns(Measurement? given) => given is null ? null : bound.Limit.AddStandIns(given);
+    }
+
+    /// <summary>Judges a set.</summary>
+    public SetCheck Judge(SetLimit bound, string set, RunsThere there)
+    {
+        Measurement[] own = [.. there.Runs.Where(run => run.Key.Set == set)];
+        Measurement[] references = [.. there.Runs.Where(run => run.Key.Set == bound.ReferenceOf(set))];
+        // A statistic needs the same period in all runs. Otherwise each run is judged by its own worst.
+        Period[] periods = IsOfEachRun(bound) ? [] : BoundPeriods.Choose(bound.Limit, own, references);
+        if (periods is []) return JudgeAsNamed(bound, set, there);
+        RunsThere completed = there with { Runs = [.. own.Concat(references).Select(bound.Limit.AddStandIns)] };
+        return periods.Select(period => JudgeAsNamed(bound.In(period), set, completed) with { Period = period })
+            .MaxBy(check => bound.Limit.Severity(check.Verdict, check.Estimate?.Value))! with { Bound = bound };
+    }
+
+    private bool IsOfEachRun(SetLimit bound) => IsExpectation && bound.Than is null;
+
+    private RunCheck JudgeAsNamed(SetLimit bound, RunKey key, Measurement? run, Measurement? reference)
+    {
         if (bound.Warnings is not []) return new(key, run, new(null, UnknownCause.Ambiguous), BoundVerdict.Unknown);
         BoundValue found = ValueOf(bound, run);
         if (bound.Than is not null)
@@ -34,8 +61,7 @@ internal sealed record BoundJudge(bool IsExpectation)
         return Unconfirmed(check, run?.AwaitsLaggingNode is true || reference?.AwaitsLaggingNode is true);
     }
 
-    /// <summary>Judges a set.</summary>
-    public SetCheck Judge(SetLimit bound, string set, RunsThere there)
+    private SetCheck JudgeAsNamed(SetLimit bound, string set, RunsThere there)
     {
         SetCheck check = new(bound, set, there.Condition, RunsOf(bound, set, there));
         if (bound.Warnings is not []) return check with { Cause = UnknownCause.Ambiguous };
@@ -44,7 +70,7 @@ internal sealed record BoundJudge(bool IsExpectation)
 
         BoundStatistic statistic = new(check, there, isAbsolute: !IsExpectation && bound.Limit.IsDistance);
         if (statistic.IsCancelled) return check with { Cause = UnknownCause.Untested, IsCancelled = true };
-        if (IsExpectation && bound.Than is null) return With(check, OfEveryRun(check.Runs));
+        if (IsOfEachRun(bound)) return With(check, OfEveryRun(check.Runs));
         if (statistic.IsUntested) return check with { Cause = UnknownCause.Untested };
         if (statistic.HasZeroReference) return AgainstZero(check, there);
         if (statistic.Measured is not { } estimate) return With(check, BoundVerdict.Unknown);
@@ -92,10 +118,11 @@ internal sealed record BoundJudge(bool IsExpectation)
 
     private RunCheck[] RunsOf(SetLimit bound, string set, RunsThere there)
     {
-        if (bound.Than is null) return [.. there.Of(set).Select(one => Judge(bound, one.Key, one.Run))];
+        if (IsOfEachRun(bound)) return [.. there.Of(set).Select(one => Judge(bound, one.Key, one.Run))];
+        if (bound.Than is null) return [.. there.Of(set).Select(one => JudgeAsNamed(bound, one.Key, one.Run, null))];
         var references = there.Of(bound.ReferenceOf(set)!).ToDictionary(one => one.Key.Seed, one => one.Run);
         return [.. there.Of(set).Where(one => references.ContainsKey(one.Key.Seed))
-            .Select(one => Judge(bound, one.Key, one.Run, references[one.Key.Seed]))];
+            .Select(one => JudgeAsNamed(bound, one.Key, one.Run, references[one.Key.Seed]))];
     }
 
     private static BoundVerdict OfEveryRun(IReadOnlyList<RunCheck> runs)
@@ -171,7 +198,7 @@ internal sealed record BoundJudge(bool IsExpectation)
     /// <summary>A wait that never ends exceeds every maximum, however young it was when the run ended. But a loss must
     /// not help a run, or a median, to reach a minimum.</summary>
     private bool MustMiss(SetLimit bound) =>
-        bound.Limit.Max is not null && (bound.Limit.Min is null || (IsExpectation && bound.Than is null));
+        bound.Limit.Max is not null && (bound.Limit.Min is null || IsOfEachRun(bound));
 
     /// <summary>An expectation on single runs takes an upgrade's counts as they were observed, unless a halt that
     /// it does not allow cut them short. A statistic must allow for any halt, or a set would gain by halting.</summary>
@@ -179,7 +206,7 @@ internal sealed record BoundJudge(bool IsExpectation)
     {
         Limit limit = bound.Limit;
         bool isCutShort = !MayHalt && CensoredValues.IsHalted(run);
-        if (IsExpectation && bound.Than is null && !isCutShort) return limit.ValueOf(run);
+        if (IsOfEachRun(bound) && !isCutShort) return limit.ValueOf(run);
         return CensoredValues.Find(limit.Judged(run), limit.Metric.Name);
     }
 
@@ -212,6 +239,7 @@ internal sealed record BoundJudge(bool IsExpectation)
         if (run.ForkedSince is not null) return UnknownCause.Fork;
         if (Harm.EndsHalted(run) || CensoredValues.IsHalted(run)) return UnknownCause.Halt;
         if (UplinkOverload.Understates(run, metric.Name)) return UnknownCause.ExceededUplink;
+        if (run.Lacks(NotStored.WorstPeriod) && PeriodMetrics.IsOfWorst(metric.Name)) return UnknownCause.NotStored;
         if (Recovery.NeverEnds(metric.Name, run)) return UnknownCause.NeverSettles;
         bool isStall = metric == WindowMetrics.FinalizationStall && run.Clock is not null;
         return isStall || run.IsBiased(metric.Name) ? UnknownCause.Compression : null;

@@ -16,7 +16,7 @@ internal static class CompressionBias
     [
         .. PeriodMetrics.Latencies, ArrivalObserver.LongWaits, FinalityTimes.FirstMean, FinalityLag.P50, ViewTimes.P50,
         ViewTimes.P99, PipelineMetrics.SealingLag, PipelineMetrics.Throughput, FateObserver.CatchUpTime,
-        .. MetricCatalogue.All.Where(LossMetrics.CountsFailures),
+        TransactionHarm.Slow, .. MetricCatalogue.All.Where(LossMetrics.CountsFailures),
     ];
 
     /// <summary>The sizes of stalls, which real waits for operators would add to.</summary>
@@ -73,8 +73,9 @@ internal static class CompressionBias
 
         // Before and after an upgrade, operators do nothing that compression could shorten.
         IEnumerable<MetricDefinition> periods = PeriodMetrics.Quantiles
-            .Where(quantile => run.RestartsAtRandom || quantile.Period is Period.During or Period.Recovery)
-            .Select(quantile => quantile.Metric);
+            .Where(quantile => run.RestartsAtRandom || quantile.Period is not (Period.Before or Period.After))
+            .Select(quantile => quantile.Metric).Concat(PeriodMetrics.Shares.SelectMany(
+                _ => PeriodMetrics.OfBounds, (share, period) => PeriodMetrics.In(share.Name, period)));
         MetricDefinition[] recovery = run.ShortensWaits ? [PeriodMetrics.RecoveryLength] : [];
         // A compressed run has fewer scripts and shorter epochs than the real time.
         MetricDefinition[] counts = [DivergenceMetrics.ScriptsRefused, EpochMetrics.FallbackTime];
@@ -85,8 +86,15 @@ internal static class CompressionBias
 
     private static HashSet<string> NamesOf(MetricDefinition[] metrics) => [.. metrics.Select(metric => metric.Name)];
 
-    private static Health WithoutLosses(Health health) =>
-        health with { UnsealedShare = null, LateShare = null, Fates = null, WorstLoss = null, Drops = null };
+    private static Health WithoutLosses(Health health) => health with
+    {
+        UnsealedShare = null,
+        LateShare = null,
+        Fates = null,
+        WorstLoss = null,
+        WorstScripts = null,
+        Drops = null,
+    };
 
     private static LatencyAroundChange WithoutTransition(LatencyAroundChange change) => change with
     {

@@ -68,6 +68,7 @@ internal sealed partial record JudgedStudy
         return pair with
         {
             IsCostOfChange = !criteria.IsPrimary(metric.Name) && PeriodChoice.IsCostOfChange(metric, reference, set),
+            IsDiluted = UnequalDisturbances.Dilute(metric, set, reference),
             IsUntested = reference.Escapes(metric) || set.Escapes(metric),
             IsUnpaired = pair.IsUnpaired || AreUnranked(reference, set, metric),
             AreTwins = areTwins,

@@ -22,6 +22,13 @@ internal sealed class PeriodChoice(JudgedStudy whole)
         : [.. whole.Deciding.Select(one => one.Metric.Name).Where(criteria.RanksByPeriod)
             .Where(latency => !disturbed.Any(run => run.IsBiased(latency)))];
 
+    /// <summary>The distinct answers to whether two sets have disturbances of different lengths.</summary>
+    private HashSet<bool> AreUnequal => field ??= disturbed is [] ? [] :
+    [
+        .. whole.Groups.SelectMany((set, index) =>
+            whole.Groups.Skip(index + 1).Select(other => UnequalDisturbances.Differ(set, other))),
+    ];
+
     /// <summary>The periods that rank the sets: after, a shared during, and those that the scenario names.</summary>
     public MetricDefinition[] Ranking()
     {
@@ -30,14 +37,25 @@ internal sealed class PeriodChoice(JudgedStudy whole)
         [
             .. Divided.Select(latency => PeriodMetrics.In(latency, Period.After))
                 .Concat(Divided.Where(_ => isShared).Select(one => PeriodMetrics.In(one, Period.During)).Where(Occurs))
-                .Union(criteria.Decides.Where(RunPeriods.Has).Select(MetricCatalogue.Named)),
+                .Concat(criteria.Decides.Where(RunPeriods.Has).Select(MetricCatalogue.Named))
+                .SelectMany(Undiluted).Distinct(),
         ];
     }
 
     /// <summary>What the Answer may tell beside the ranking: the cost of a change, and the recovery.</summary>
     public IEnumerable<MetricDefinition> Told() => Divided is [] ? []
         : Divided.SelectMany(_ => (Period[])[Period.During, Period.Recovery], PeriodMetrics.In)
-            .Append(PeriodMetrics.RecoveryLength).Where(Occurs);
+            .SelectMany(Undiluted).Append(PeriodMetrics.RecoveryLength).Where(Occurs);
+
+    /// <summary>The criteria, in which the metric that replaces a primary one is primary too.</summary>
+    public Criteria ExtendCriteria() => criteria with
+    {
+        Decides =
+        [
+            .. criteria.Decides.Union(criteria.Decides.Select(MetricCatalogue.Named).SelectMany(Undiluted)
+                .Select(metric => metric.Name)),
+        ],
+    };
 
     /// <summary>Every period of the main latencies, and of those that are named.</summary>
     public IEnumerable<MetricDefinition> All()
@@ -53,7 +71,7 @@ internal sealed class PeriodChoice(JudgedStudy whole)
 
     /// <inheritdoc cref="Judged.IsCostOfChange"/>
     public static bool IsCostOfChange(MetricDefinition metric, SetOfRuns set, SetOfRuns other) =>
-        PeriodMetrics.Find(metric.Name) is { Period: Period.During }
+        PeriodMetrics.Find(metric.Name) is { Period: Period.During or Period.Worst }
         && PlanOf(set)?.Equals(PlanOf(other)) is not true;
 
     /// <summary>The whole-run latency if the stalls of two sets may lie in a metric's period, so that
@@ -68,6 +86,13 @@ internal sealed class PeriodChoice(JudgedStudy whole)
 
     private static string? PlanOf(SetOfRuns set) =>
         set.Runs.FirstOrDefault(run => run.Periods is { HasDuring: true })?.Periods!.Plan;
+
+    /// <summary>A metric for the pairs of sets that it can compare, and its replacement for the others.</summary>
+    private MetricDefinition[] Undiluted(MetricDefinition metric)
+    {
+        if (UnequalDisturbances.FindReplacement(metric) is not { } worst || !AreUnequal.Contains(true)) return [metric];
+        return AreUnequal.Contains(false) ? [metric, worst] : [worst];
+    }
 
     private bool Occurs(MetricDefinition metric) => Array.Exists(disturbed, run => run.Find(metric.Name) is not null);
 }

@@ -17,6 +17,9 @@ internal sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
         .SelectMany(CensoredValues.ValuesOf, (run, value) => (Run: run, Value: value))
         .ToLookup(one => one.Value.Name, one => (one.Run, one.Value.Number));
 
+    /// <summary>Null without temporary disturbances.</summary>
+    public DisturbedTime? Disturbed { get; } = DisturbedTime.Of(Runs);
+
     /// <summary>Groups the runs of one scenario by set, in order of first appearance.</summary>
     /// <exception cref="ArgumentException">No runs, several scenarios, or a run given twice.</exception>
     public static SetOfRuns[] Group(IReadOnlyList<Measurement> runs)

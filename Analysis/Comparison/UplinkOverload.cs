@@ -29,7 +29,8 @@ internal static class UplinkOverload
         {
             Health = health with { Overloads = [.. health.Overloads.Union([gossip])] },
             Values = Censor(run.Values),
-            Periods = run.Periods is { } periods ? periods with { Values = Censor(periods.Values) } : null,
+            Periods = run.Periods is not { } periods ? null
+                : periods with { Values = Censor(periods.Values), LastWindow = Censor(periods.LastWindow) },
             LatencyQuantiles = [],
         };
 

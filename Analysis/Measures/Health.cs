@@ -31,7 +31,7 @@ internal sealed record Health
     /// <summary>The seconds in epoch fallback mode; null unless the network entered it during the run.</summary>
     public Bounded? Fallback { get; init; }
 
-    /// <summary>The share of transactions that were refused, or not sealed in time; null without clients.</summary>
+    /// <summary>The share of transactions that were refused, lost or late; null without clients.</summary>
     public double? UnsealedShare { get; init; }
 
     /// <summary>The share of transactions that were sealed, but not in time. It is a part of the unsealed share.
@@ -47,9 +47,12 @@ internal sealed record Health
     /// <summary>Null without clients.</summary>
     public TransactionFates? Fates { get; init; }
 
-    /// <summary>The two minutes with the largest share of refused and lost transactions; empty if none have ten. Null
-    /// without clients.</summary>
+    /// <summary>The two minutes with the largest share of refused, lost and late transactions; null without clients.
+    /// </summary>
     public LossWindow? WorstLoss { get; init; }
+
+    /// <summary>The same for failed scripts; null without scripts.</summary>
+    public LossWindow? WorstScripts { get; init; }
 
     /// <summary>Null if full pools lost no transaction.</summary>
     public PoolDrops? Drops { get; init; }

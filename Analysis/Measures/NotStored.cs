@@ -82,6 +82,9 @@ public enum NotStored
 
     Overloads,
 
-    /// <summary>The two minutes in which the most transactions were refused or lost.</summary>
+    /// <summary>The two minutes in which the most transactions were refused, lost or late, or scripts failed.</summary>
     BriefLosses,
+
+    /// <summary>The latencies and shares of a disturbed run's worst and last two minutes.</summary>
+    WorstPeriod,
 }

@@ -2,8 +2,9 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>The parts into which disturbances divide a run. Records store the numbers.</summary>
-internal enum Period : byte { Before, During, Recovery, After }
+/// <summary>The four parts into which disturbances divide a run, and its worst two minutes. Records store the numbers.
+/// </summary>
+internal enum Period : byte { Before, During, Recovery, After, Worst }
 
 /// <summary>Records store the numbers.</summary>
 internal enum DisturbanceKind : byte { Fault, LoadStep, LiveChange, Rollout, Restart, Activation, BehindSchedule }
@@ -14,6 +15,10 @@ internal enum DisturbanceKind : byte { Fault, LoadStep, LiveChange, Rollout, Res
 internal sealed record Disturbance(DisturbanceKind Kind, SimTime From, SimTime Until, bool IsOfConsensus)
 {
     public bool IsTemporary => Until > From;
+
+    /// <summary>Whether it harms for a time, as even a lasting fault does at its onset. Other instant changes may be
+    /// improvements, which must not be judged by the time before them.</summary>
+    public bool HasWorstPeriod => IsTemporary || Kind is DisturbanceKind.Fault;
 }
 
 /// <summary>How a run ends after its last disturbance. Records store the numbers.</summary>
@@ -43,6 +48,13 @@ internal sealed record RunPeriods(
 
     public const string RecoveryLength = "recovery-length";
 
+    /// <summary>The periods that follow each other.</summary>
+    public static readonly Period[] Parts = [Period.Before, Period.During, Period.Recovery, Period.After];
+
+    /// <summary>For a run that does not settle, the values of its last two minutes, named as those of <c>after</c>.
+    /// </summary>
+    public IReadOnlyList<MetricValue> LastWindow { get; init; } = [];
+
     /// <summary>When the last period begins; null if the run has none, or no disturbance.</summary>
     public SimTime? AfterFrom { get; init; }
 
@@ -62,6 +74,10 @@ internal sealed record RunPeriods(
     public bool IsDisturbed => Disturbances.Count > 0;
 
     public bool HasDuring => Disturbances.Any(one => one.IsTemporary);
+
+    /// <summary>For how long a temporary disturbance is active.</summary>
+    public double DuringSeconds => Outage.Total(Outage.Union(Disturbances.Select(disturbance =>
+        new Outage(disturbance.From, SimTime.Min(disturbance.Until, End)))), End).Value;
 
     /// <summary>Whether no length of the run would give the recovery an end: the network keeps fluctuating, or has
     /// reached a steady drift.</summary>

@@ -33,16 +33,11 @@ internal readonly record struct Loss(LossReason Reason, long Count)
     public static Fate FateFor(LossReason reason) => reason <= LossReason.ClientGaveUp ? Fate.Refused : Fate.Lost;
 }
 
-/// <summary>The transactions that were submitted in two minutes, and how many were refused or lost.</summary>
-internal readonly record struct LossWindow(int FromSecond, long Failed, long Submitted)
+/// <summary>The window of a run in which the largest share of clients' calls failed.</summary>
+/// <param name="During">Null if no window has enough failures, or only the share of the whole run is known.</param>
+internal readonly record struct LossWindow(double Share, Outage? During = null)
 {
-    public const int Seconds = 120;
-
-    public double Share => Failed == 0 ? 0 : Failed / (double)Submitted;
-
-    public Outage During => new(At(FromSecond), At(FromSecond + Seconds));
-
-    private static SimTime At(int second) => SimTime.Zero + SimDuration.FromSeconds(second);
+    public bool Overlaps(Outage other) => During?.Overlaps(other) is not false;
 }
 
 /// <summary>The endless waits of one latency.</summary>

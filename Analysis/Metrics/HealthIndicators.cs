@@ -19,6 +19,8 @@ internal static class HealthIndicators
         UnverifiedSeals =
             (int)(run[PipelineMetrics.UnverifiedSeals.Name] ?? run[PipelineMetrics.EmergencySeals.Name] ?? 0),
         UnsealedShare = run[PipelineMetrics.Unsealed.Name],
+        // Some two minutes are at least as bad as the whole run.
+        WorstLoss = run[PipelineMetrics.Unsealed.Name] is { } share ? new LossWindow(share) : null,
         Fallback = FallbackOf(run),
         Stuck = [.. (run.Divergence?.Cases ?? []).Where(one => one.IsStuck).Select(one => one.Node)
             .Distinct()],

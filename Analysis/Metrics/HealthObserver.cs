@@ -27,6 +27,7 @@ internal sealed class HealthObserver : IMeter
     private readonly Progress finalization, execution, sealing;
     private readonly OfflineNodes offline;
     private readonly PlannedPauses pauses;
+    private readonly ScriptFailures scripts;
     private readonly LagWatch lags;
     private readonly LateGovernance governance;
     private readonly CrashWatch crashes;
@@ -43,6 +44,7 @@ internal sealed class HealthObserver : IMeter
         sealing = new Progress(StalledStage.Sealing, shortest, stalls);
         offline = new OfflineNodes(spec);
         pauses = new PlannedPauses(spec, offline);
+        scripts = new ScriptFailures(pauses);
         lags = new LagWatch(spec, offline);
         governance = new LateGovernance(spec);
         crashes = new CrashWatch(spec);
@@ -58,7 +60,7 @@ internal sealed class HealthObserver : IMeter
         lags.Use(recorder);
         schedule = consensus.Schedule;
         pipeline = transactions;
-        pipeline?.Transactions.Excused = pauses.Within;
+        pipeline?.Harm.Excused = pauses.Within;
     }
 
     public void On(in TraceEvent entry)
@@ -89,6 +91,7 @@ internal sealed class HealthObserver : IMeter
                 offline.On(entry.Node.Index, entry.Notice, entry.At);
                 crashes.On(entry.Node.Index, entry.Notice);
                 pauses.On(entry.Node.Index, entry.Notice, entry.At);
+                scripts.On(entry.Notice, entry.At);
                 break;
         }
     }
@@ -118,7 +121,7 @@ internal sealed class HealthObserver : IMeter
         LossMetrics? losses = meters.OfType<LossObserver>().SingleOrDefault()?.Counts;
         PeriodObserver periods = meters.OfType<PeriodObserver>().Single();
         // Without clients, the only transactions are the few of governance.
-        TransactionTimes? clients = Requirement.Transactions.IsMet(spec) ? pipeline?.Transactions : null;
+        PipelineObserver? clients = Requirement.Transactions.IsMet(spec) ? pipeline : null;
         return run with
         {
             Outages = EndedOutages.Of(finalization.Longest, LongestOwnSealingStall(all)),
@@ -129,13 +132,14 @@ internal sealed class HealthObserver : IMeter
                 Repairs = repairs,
                 RealTimeBlocks = RealTimeBlocks.Of(run, spec),
                 Waits = [.. Relevant(waits, kept, run.Disruptions!)],
-                UnsealedShare = clients?.UnsealedShare,
-                LateShare = clients?.LateShare,
+                UnsealedShare = clients?.Harm.UnsealedShare,
+                LateShare = clients?.Harm.LateShare,
                 Overloads = Overloads.Among(Backlogs?.End() ?? [], run, kept, end),
                 Load = meters.OfType<LoadObserver>().SingleOrDefault()?.Course(end, losses!.Taken),
                 Drops = losses?.Fates().Drops(),
-                Fates = clients is null ? null : Fates(losses!, clients, periods),
-                WorstLoss = clients is null ? null : losses!.Windows.FindWorst(end),
+                Fates = clients is null ? null : Fates(losses!, clients.Transactions, periods),
+                WorstLoss = clients?.Harm.FindWorst(end),
+                WorstScripts = scripts.FindWorst(end),
                 Crashes = [.. crashes.Of(run, hasStalls: kept.Length + repairs.Length > 0)],
                 Keyless = meters.OfType<CauseObserver>().Single().Keys.Keyless,
                 Nodes = meters.OfType<FateObserver>().SingleOrDefault()?.Conclude(end, stuck) ?? [],

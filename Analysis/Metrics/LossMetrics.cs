@@ -19,10 +19,10 @@ internal sealed class LossMetrics(TransactionAccount account)
     { IsOccasional = true, IsTrouble = true, Label = "dropped transactions", Needs = Requirement.Transactions };
 
     public static readonly MetricDefinition Lost = new("tx-lost", "share",
-        "Share of all transactions of the run that are [lost](../load.md#lost-transactions): they are in no "
-        + "finalized block, and have expired, or no node holds a copy. It leaves out refused ones.",
+        "Share of all transactions of the run that were [refused or lost](../load.md#lost-transactions). A lost one is "
+        + "in no finalized block, and has expired, or no node holds a copy.",
         Criterion.Absolute(Good.Lower, 0.001, "one transaction in a thousand"), Unfinished.UpToTheEnd, 4)
-    { IsOccasional = true, Label = "share of lost transactions", Needs = Requirement.Transactions };
+    { IsOccasional = true, Label = "refused or lost share", Needs = Requirement.Transactions };
 
     private readonly long[] byReason = new long[Enum.GetValues<LossReason>().Length];
     private long sealedCount, underWay, expired;
@@ -30,8 +30,6 @@ internal sealed class LossMetrics(TransactionAccount account)
 
     /// <summary>The transactions whose call an access node took.</summary>
     public long Taken { get; private set; }
-
-    public LossWindows Windows { get; } = new();
 
     /// <summary>Whether a metric counts refused or lost transactions.</summary>
     public static bool CountsFailures(MetricDefinition metric) => metric == Expired || metric == Dropped
@@ -46,7 +44,6 @@ internal sealed class LossMetrics(TransactionAccount account)
     public void Count(TransactionRecord record, SimTime now)
     {
         LossReason? failure = account.WhyFailed(record, now);
-        Windows.Count(record.At, hasFailed: failure is not null);
         if (record.IsSealed) sealedCount++;
         else if (failure is { } reason) byReason[(int)reason]++;
         else CountUnderWay(record, now);
@@ -58,11 +55,11 @@ internal sealed class LossMetrics(TransactionAccount account)
 
     public void Report(MetricSheet sheet, bool endsWithBacklog)
     {
-        if (Taken == 0) return;
         TransactionFates fates = Fates();
+        if (Taken == 0 && fates.Failed == 0) return;
         Put(Expired, expired, mayExpire || endsWithBacklog);
         Put(Dropped, fates.Drops()?.Count ?? 0, mayDrop);
-        Put(Lost, fates.Lost / (double)fates.Submitted, mayLose || mayDrop);
+        Put(Lost, fates.FailedShare, mayLose || mayDrop);
 
         void Put(MetricDefinition metric, double value, bool mayGrow) =>
             sheet.Put(metric, new Bounded(value, mayGrow ? Bound.AtLeast : Bound.None));

@@ -2,39 +2,37 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Counts transactions by the second of their submission, to find a run's worst two minutes.</summary>
-internal sealed class LossWindows
+/// <summary>Finds the two minutes in which the largest share of clients' calls failed.</summary>
+internal static class LossWindows
 {
-    /// <summary>In a network with few clients, fewer losses would be a large share by chance.</summary>
+    /// <summary>In a network with few clients, fewer failures would be a large share by chance.</summary>
     private const int FewestFailed = 10;
 
-    private readonly List<(int Submitted, int Failed)> bySecond = [];
-
-    public void Count(SimTime submittedAt, bool hasFailed)
+    /// <param name="calls">The calls by their time, with the failed ones as the part.</param>
+    public static LossWindow FindWorst(TimedShares calls, SimTime end)
     {
-        int second = (int)submittedAt.TotalSeconds;
-        while (bySecond.Count <= second) bySecond.Add(default);
-        bySecond[second] = (bySecond[second].Submitted + 1, bySecond[second].Failed + (hasFailed ? 1 : 0));
-    }
-
-    /// <remarks>Only whole windows count, as a longer run has all of those too. A shorter run is one window.</remarks>
-    public LossWindow FindWorst(SimTime end)
-    {
-        int seconds = (int)end.TotalSeconds, length = Math.Min(LossWindow.Seconds, seconds);
+        int seconds = SecondRange.SecondOf(end), until = 0;
         LossWindow worst = default;
-        long submitted = 0, failed = 0;
-        for (int second = 0; second < seconds; second++)
+        foreach (SecondRange window in SecondRange.ListWindows(seconds))
         {
-            var (entering, leaving) = (CountsIn(second), CountsIn(second - length));
-            submitted += entering.Submitted - leaving.Submitted;
-            failed += entering.Failed - leaving.Failed;
-            LossWindow window = new(FromSecond: second + 1 - length, failed, submitted);
-            if (window.FromSecond >= 0 && failed >= FewestFailed && window.Share > worst.Share) worst = window;
+            // Few clients never make ten calls in two minutes, so a window grows until it has ten failures.
+            until = Math.Max(until, window.Until);
+            while (until < seconds && calls.Sum(window with { Until = until }).Part < FewestFailed) until++;
+            SecondRange grown = window with { Until = until };
+            (double all, double failed) = calls.Sum(grown);
+            if (failed < FewestFailed) break;
+            if (failed / all > worst.Share) worst = new LossWindow(failed / all, grown.During);
         }
 
-        return worst;
+        return seconds < SecondRange.WindowLength ? Complete(worst, calls, seconds) : worst;
     }
 
-    private (int Submitted, int Failed) CountsIn(int second) =>
-        second >= 0 && second < bySecond.Count ? bySecond[second] : default;
+    /// <summary>If the failures of a run under two minutes are over, it gets the share that a longer run would have.
+    /// </summary>
+    private static LossWindow Complete(LossWindow whole, TimedShares calls, int seconds)
+    {
+        SecondRange recent = new(Math.Max(0, seconds - (int)TransactionTimes.Horizon.TotalSeconds), seconds);
+        if (calls.Sum(recent).Part > 0) return whole;
+        return whole with { Share = whole.Share * seconds / SecondRange.WindowLength };
+    }
 }

@@ -85,15 +85,13 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
 
     private IEnumerable<MetricValue> Latencies(SimTime? after)
     {
-        WaitSlice[] periods = [.. Enum.GetValues<Period>().Select(_ => new WaitSlice(default))];
+        WaitSlice[] periods = [.. RunPeriods.Parts.Select(_ => new WaitSlice(default))];
         periods[(int)Period.Before].Add(log.Before);
         foreach (WaitSlice slice in log.Slices) periods[(int)PeriodAt(slice.From, after)].Add(slice);
-        foreach (PeriodMetric metric in PeriodMetrics.Quantiles)
+        foreach (PeriodMetric metric in PeriodMetrics.Quantiles.Where(metric => metric.Period is not Period.Worst))
         {
             if (periods[(int)metric.Period][metric.Kind]?.Quantile(metric.Level) is not { } value) continue;
-            // Waits are counted to the millisecond, so further digits would only lengthen the records.
-            double seconds = Math.Round(value.Value * 1e4) / 1e4;
-            yield return new MetricValue(metric.Metric.Name, seconds, BoundOf(metric.Period, value));
+            yield return metric.ValueOf(value with { Bound = BoundOf(metric.Period, value) });
         }
     }
 

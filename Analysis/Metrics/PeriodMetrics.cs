@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Metrics;
 
@@ -7,14 +8,11 @@ namespace FlowSim.Analysis.Metrics;
 /// <param name="Level">The quantile's level, such as 0.99.</param>
 internal sealed record PeriodMetric(MetricDefinition Latency, LatencyKind Kind, double Level, Period Period)
 {
-    public MetricDefinition Metric { get; } = Latency with
-    {
-        Name = $"{Latency.Name}{RunPeriods.Separator}{PeriodMetrics.NameOf(Period)}",
-        Meaning = $"`{Latency.Name}` over the waits that began {PeriodMetrics.When(Period)}.",
-        Headline = null,
-        Label = $"{Latency.Called} {PeriodMetrics.When(Period)}",
-        IsOccasional = true,
-    };
+    public MetricDefinition Metric { get; } = PeriodMetrics.Restrict(Latency, Period);
+
+    /// <remarks>Waits are counted to the millisecond, so further digits would only lengthen the records.</remarks>
+    public MetricValue ValueOf(Bounded seconds) =>
+        new(Metric.Name, Math.Round(seconds.Value * 1e4) / 1e4, seconds.Bound);
 }
 
 /// <summary>The metrics by period. <see cref="RunPeriods"/> holds their values.</summary>
@@ -48,13 +46,26 @@ internal static class PeriodMetrics
         .. Of(LatencyKind.PublicationDelay, [PublicationDelays.P50]),
     ];
 
+    /// <summary>The shares that healthy time dilutes, as it does a quantile.</summary>
+    public static readonly IReadOnlyList<MetricDefinition> Shares =
+        [ArrivalObserver.LongWaits, PipelineMetrics.Unsealed, PipelineMetrics.Refused, LossMetrics.Lost];
+
+    /// <summary>The periods in which a bound without one must hold. The <see cref="Shares"/> have only these.</summary>
+    /// <remarks>The first wins a tie, as when it stands in for the second.</remarks>
+    public static readonly Period[] OfBounds = [Period.After, Period.Worst];
+
+    private static readonly Dictionary<(string, Period), MetricDefinition> ByPeriod = Quantiles
+        .Select(quantile => ((quantile.Latency.Name, quantile.Period), quantile.Metric))
+        .Concat(Shares.SelectMany(_ => OfBounds, (share, period) => ((share.Name, period), Restrict(share, period))))
+        .ToDictionary();
+
     public static readonly IReadOnlyList<MetricDefinition> All =
-        [.. Quantiles.Select(one => one.Metric), RecoveryLength];
+    [
+        .. Quantiles.Select(quantile => quantile.Metric),
+        .. Shares.SelectMany(_ => OfBounds, (share, period) => In(share.Name, period)), RecoveryLength,
+    ];
 
     private static readonly Dictionary<string, PeriodMetric> ByName = Quantiles.ToDictionary(one => one.Metric.Name);
-
-    private static readonly Dictionary<(string, Period), PeriodMetric> ByLatency =
-        Quantiles.ToDictionary(one => (one.Latency.Name, one.Period));
 
     /// <summary>The whole-run metrics that have periods.</summary>
     public static IEnumerable<MetricDefinition> Latencies =>
@@ -64,15 +75,34 @@ internal static class PeriodMetrics
     public static PeriodMetric? Find(string metric) => ByName.GetValueOrDefault(metric);
 
     /// <summary>Whether a name is that of one of the <see cref="Latencies"/>.</summary>
-    public static bool IsLatency(string metric) => ByLatency.ContainsKey((metric, Period.After));
+    public static bool IsLatency(string metric) => ByPeriod.ContainsKey((metric, Period.Before));
 
-    /// <summary>One of the <see cref="Latencies"/> in a period.</summary>
-    public static MetricDefinition In(string latency, Period period) => ByLatency[(latency, period)].Metric;
+    /// <summary>Whether a name is that of one of the <see cref="Latencies"/> or <see cref="Shares"/>.</summary>
+    public static bool HasPeriods(string metric) => ByPeriod.ContainsKey((metric, Period.After));
+
+    /// <summary>One of the <see cref="Latencies"/> or <see cref="Shares"/> in a period.</summary>
+    public static MetricDefinition In(string metric, Period period) => ByPeriod[(metric, period)];
+
+    /// <summary>The name of a metric in a period, or as it is without one.</summary>
+    public static string NameIn(string metric, Period? period) =>
+        period is { } known ? In(Plain(metric), known).Name : metric;
+
+    public static MetricDefinition Restrict(MetricDefinition metric, Period period) => metric with
+    {
+        Name = $"{metric.Name}{RunPeriods.Separator}{NameOf(period)}",
+        Meaning = $"`{metric.Name}` over the waits that began {When(period)}.",
+        Headline = null,
+        Label = $"{metric.Called} {When(period)}",
+        IsOccasional = true,
+    };
 
     /// <summary>A metric's name without its period.</summary>
     public static string Plain(string metric) => metric.Split(RunPeriods.Separator)[0];
 
     public static bool IsOfWholeRun(string metric) => metric.EndsWith(WholeRun, StringComparison.Ordinal);
+
+    public static bool IsOfWorst(string metric) =>
+        metric.EndsWith($"{RunPeriods.Separator}{NameOf(Period.Worst)}", StringComparison.Ordinal);
 
     /// <summary>The name under which runs have a metric that a user named.</summary>
     public static string Stored(string metric) => IsOfWholeRun(metric) ? Plain(metric) : metric;
@@ -91,6 +121,7 @@ internal static class PeriodMetrics
         Period.Before => "before the disturbance",
         Period.During => "during the disturbance",
         Period.Recovery => "in the recovery",
+        Period.Worst => "in the worst two minutes",
         _ => "after the recovery",
     };
 

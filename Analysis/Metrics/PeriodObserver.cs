@@ -23,6 +23,7 @@ internal sealed class PeriodObserver : IMeter
 
     private RecoveryTimes recoveries = null!;
     private DivergenceObserver? rules;
+    private TransactionHarm? transactions;
     private View newestFinal;
     private int activated;
 
@@ -52,7 +53,9 @@ internal sealed class PeriodObserver : IMeter
         consensus.FinalityTimes.Log = log;
         consensus.PublicationDelays.Log = log;
         // Without clients, the few transactions of governance would give a latency by chance.
-        if (Requirement.Transactions.IsMet(spec)) pipeline?.Use(log);
+        if (!Requirement.Transactions.IsMet(spec)) return;
+        pipeline?.Use(log);
+        transactions = pipeline?.Harm;
     }
 
     public void On(in TraceEvent entry)
@@ -97,14 +100,22 @@ internal sealed class PeriodObserver : IMeter
     /// <summary>The periods, once the other meters have reported.</summary>
     public RunPeriods Periods(Measurement run, SimTime end)
     {
-        PeriodDivision? division = recoveries.Disturbances is [] ? null : new(run, log, recoveries, end);
-        RunPeriods periods = division?.Periods() ?? new RunPeriods([], end, Settling.Settled, []);
-        Endless = division?.Endless(periods.AfterFrom) ?? [];
+        RunPeriods periods =
+            recoveries.Disturbances is [] ? new RunPeriods([], end, Settling.Settled, []) : Divide(run, end);
         return periods with
         {
             Curves = WaitCurve.Pack(log.Curves),
             CatchUpSeconds = run[Recovery.Time.Name] is null ? null : recoveries.CatchUpSeconds,
         };
+    }
+
+    private RunPeriods Divide(Measurement run, SimTime end)
+    {
+        PeriodDivision division = new(run, log, recoveries, end);
+        RunPeriods parts = division.Periods();
+        WindowPeriods windows = new(run, parts, log, transactions);
+        Endless = division.Endless(parts.AfterFrom).Concat(windows.CountEndless());
+        return windows.Complete();
     }
 
     private void Finalized(View view, in TraceEvent entry)

@@ -27,9 +27,6 @@ internal sealed class TransactionRecord(TransactionId id, SimTime at)
     /// <summary>Whether the latencies include it by now.</summary>
     public bool IsCounted { get; set; }
 
-    /// <summary>Whether it was not sealed in time.</summary>
-    public bool IsOverdue { get; set; }
-
     /// <summary>Why the client got an error; null if it got none.</summary>
     public LossReason? Refusal { get; set; }
 
@@ -62,6 +59,13 @@ internal sealed class TransactionRecord(TransactionId id, SimTime at)
     public SimDuration? Seal { get => field ?? Unreported(Block?.Sealed); private set; }
 
     public bool IsSealed => Block?.Sealed is not null || Seal is not null;
+
+    /// <summary>The time to seal. The chain gives it if the access node is offline or behind.</summary>
+    public SimDuration? SealedAfter(SimTime now)
+    {
+        SimDuration? onChain = Block?.Sealed - at;
+        return onChain + TransactionAccount.InFlight < (Seal ?? now - at) ? onChain : Seal;
+    }
 
     /// <summary>Notes what the access node tells the client.</summary>
     public void Tell(Notice.StatusChanged changed, SimTime now)

@@ -17,6 +17,7 @@ internal sealed class WaitLog
     private static readonly SimDuration Resolution = SimDuration.FromMilliseconds(1);
 
     private readonly CurveRecorder?[] curves = new CurveRecorder?[Kinds];
+    private readonly WaitWindows?[] windows = new WaitWindows?[Kinds];
     private readonly List<WaitSlice> slices = [];
     private readonly Queue<SimTime> planned;
     private readonly bool mayBeDisturbed;
@@ -44,6 +45,9 @@ internal sealed class WaitLog
 
     public IEnumerable<WaitCurve> Curves => curves.OfType<CurveRecorder>().Select(one => one.Curve);
 
+    /// <summary>All waits of a kind, also those of the warm-up.</summary>
+    public WaitWindows WindowsOf(LatencyKind kind) => windows[(int)kind] ??= new WaitWindows();
+
     /// <summary>Ends the current slice, as a disturbance begins or ends now.</summary>
     public void Cut(SimTime now)
     {
@@ -57,7 +61,9 @@ internal sealed class WaitLog
     public void Add(LatencyKind kind, SimTime began, SimDuration took, bool isOpen = false, EndlessWaits? count = null)
     {
         CurveOf(kind).Add(began, took, isOpen);
-        if (!mayBeDisturbed || SliceOf(began, began + took).Slice is not { } slice) return;
+        if (!mayBeDisturbed) return;
+        WindowsOf(kind).Add(began, took, took + Resolution, isOpen, count ?? default);
+        if (SliceOf(began, began + took).Slice is not { } slice) return;
         slice.Add(kind, took, took + Resolution, isOpen);
         if (count is { } one) slice.Endless[(int)kind] = slice.Endless[(int)kind].Plus(one);
     }
@@ -66,7 +72,9 @@ internal sealed class WaitLog
     public void AddEvenly(LatencyKind kind, SimTime from, SimTime until, SimTime served, bool isOpen)
     {
         CurveOf(kind).AddEvenly(from, until, served, isOpen);
-        while (mayBeDisturbed && from < until)
+        if (!mayBeDisturbed) return;
+        WindowsOf(kind).AddEvenly(from, until, served, isOpen);
+        while (from < until)
         {
             (WaitSlice? slice, SimTime limit) = SliceOf(from, served);
             SimTime next = SimTime.Min(until, limit);

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
@@ -19,6 +20,9 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
     public string Bound => (Check.Bound with { Set = null, In = [] }).TextOf(inPercent: true);
 
     public string Metric => Check.Bound.Limit.Metric.Name;
+
+    /// <summary>The period of disturbed runs that decided; null if the metric was judged as it is written.</summary>
+    public Period? Period => Check.Period;
 
     public double? Min => Check.Bound.Limit.Min;
 

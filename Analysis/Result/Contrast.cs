@@ -246,7 +246,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
         if (set < reference) return Of(there, metric, reference, set)?.Reversed;
         if (reference >= metric.Against.Count) return null;
         Judged judged = metric.Against[reference][set - reference - 1];
-        if (judged.IsUnpaired || judged.IsUntested) return null;
+        if (judged.IsUnpaired || judged.IsUntested || judged.IsDiluted) return null;
         SetFigure other = reference == 0 ? metric.Baseline : metric.Others[reference - 1].Figure;
         return From(metric, judged, other, there.Name);
     }

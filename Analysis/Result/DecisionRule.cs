@@ -312,7 +312,9 @@ internal sealed partial class DecisionRule
     /// lower is better.
     /// </summary>
     private double Behind(string set) => conditions.Sum(there => there.Judged.Metrics.Take(there.Judged.Decisive)
-        .Where(metric => !metric.Others.Any(other => other.IsCostOfChange)).Sum(metric => Behind(there, metric, set)));
+        .Where(metric => !metric.Others.Any(other => other.IsCostOfChange))
+        .Where(metric => !metric.Against.Any(others => others.Any(other => other.IsDiluted)))
+        .Sum(metric => Behind(there, metric, set)));
 
     /// <summary>One term of that score. A set that lacks a metric, or that it does not rank, ties with the worst of the
     /// others. A slower network with a lower latency ties with the faster one.</summary>

@@ -86,6 +86,8 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
             if (isByPeriod && PeriodMetrics.IsLatency(metric.Name)) return false;
             if (isByPeriod && PeriodMetrics.Find(metric.Name) is { Period: Period.During or Period.After } part)
                 return judged.IsShown(part.Latency);
+            // A harm that lasts longer is no worse in its worst two minutes, so only this count shows it.
+            if (metric == TransactionHarm.Slow) return true;
             // Interventions are only a part of the operators' actions.
             return (metric == BlockShares.Min && !judged.IsOfUpgrade)
                 || (judged.IsShown(metric) && metric != WindowMetrics.Operators);

@@ -36,10 +36,7 @@ internal sealed record SamplePeriods(string Set, string Condition)
     internal bool HasUnfinishedRollout =>
         Extensible.Any(run => run.Disturbances.Any(one => one.Until == SimTime.Never));
 
-    /// <summary>For how long a temporary disturbance is active.</summary>
-    internal double? DuringSeconds => Median.Of([.. Disturbed.Select(run => Outage.Total(Outage.Union(
-        run.Disturbances.Select(one => new Outage(one.From, SimTime.Min(one.Until, run.End)))), run.End).Value)], "s")
-        ?.Value;
+    internal DisturbedTime? DisturbedTime => Comparison.DisturbedTime.Of(Measured);
 
     /// <summary>Whether at least half of the runs have no period after the recovery.</summary>
     internal bool LacksAfter => 2 * (TooShortRuns + HaltedRuns) >= Runs;

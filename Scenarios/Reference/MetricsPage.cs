@@ -35,7 +35,9 @@ internal static class MetricsPage
         if (others.Count > 0) Write(page, "Others", others);
         Write(page, "Periods", [PeriodMetrics.RecoveryLength]);
         page.Line("Every quantile of a latency also has a value in each [period](../statistics.md#periods). Append "
-            + "`:before`, `:during`, `:recovery` or `:after` to its name, as in `wait-to-finality-p99:after`.");
+            + "`:before`, `:during`, `:recovery`, `:after` or `:worst` to its name, as in "
+            + "`wait-to-finality-p99:worst`. These shares have `:worst` and `:after`: "
+            + $"{string.Join(", ", PeriodMetrics.Shares.Select(share => $"`{share.Name}`"))}.");
         page.Heading("Classes of starts");
         page.Table(["`CLASS` in a metric's name", "meaning"], MetricFamilies.Classes);
         return page.ToString();

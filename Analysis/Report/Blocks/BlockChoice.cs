@@ -88,7 +88,7 @@ internal sealed class BlockChoice(ScenarioResult result)
     private string[] InAllPeriods(string metric, string condition)
     {
         if (!IsSplit(metric, condition)) return InRankingPeriods(metric, condition);
-        IEnumerable<string> periods = Enum.GetValues<Period>().Select(period => PeriodMetrics.In(metric, period).Name);
+        IEnumerable<string> periods = RunPeriods.Parts.Select(period => PeriodMetrics.In(metric, period).Name);
         return [.. periods, .. InWholeRun(metric, condition)];
     }
 

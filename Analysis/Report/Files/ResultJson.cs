@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 
@@ -19,6 +20,7 @@ public static partial class ResultJson
         {
             new Names(), new Optional<Claim>(), new Optional<Stratum>(), new Optional<StructuralZero>(),
             new Optional<SetPlace>(), new Optional<UnknownCause>(), new Optional<PairedDirection>(),
+            new Optional<Period>(),
         },
     };
 

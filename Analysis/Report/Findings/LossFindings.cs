@@ -11,8 +11,6 @@ internal static class LossFindings
 {
     public const string Code = "lost-transactions", Label = "Transactions were refused or lost";
 
-    public const string Gate = "A bound on losses needs both tx-refused and tx-lost.";
-
     public static IEnumerable<Occurrence> Detect(ScenarioResult result) =>
         result.Samples.Where(sample => sample.Runs.Any(LossText.HasLoss)).Select(InSample);
 
@@ -27,8 +25,7 @@ internal static class LossFindings
         LossText.HasLoss(run) && run.Health!.LateShare < UnsealedText.Negligible);
 
     public static Prose Say(FindingText text) =>
-        text.InRuns($"{MetricFormatter.Capitalized(LossText.Clause(text.All.SelectMany(one => one.Runs)))},")
-        + $" {Gate}";
+        text.InRuns($"{MetricFormatter.Capitalized(LossText.Clause(text.All.SelectMany(one => one.Runs)))},");
 
     /// <summary>Whether the count of losses includes a finding.</summary>
     public static bool Covers(Diagnostic finding, IEnumerable<Diagnostic> all) =>

@@ -26,6 +26,9 @@ internal static class SymptomFindings
     public static Prose Unsealed(Occurrence[] some) => ProblemLabels.LargestShare(some)
         + $" of transactions {UnsealedText.Predicate(some.SelectMany(one => one.Runs))}";
 
+    public static Prose FailedScripts(IEnumerable<Occurrence> some) =>
+        ProblemLabels.LargestShare([.. some]) + " of scripts failed in the worst two minutes";
+
     /// <summary>Opens with the largest share, as in <c>Up to 74% of transactions were not sealed</c>.</summary>
     public static Prose SayShare(FindingText text, string predicate) =>
         text.Of(text.All.Select(one => text.All.All(other => Equals(other.Detail, one.Detail))
@@ -72,7 +75,8 @@ internal static class SymptomFindings
             : $"{(most > 1 ? upTo : "")}{Count(most, "node")}, such as {names.FirstOrDefault()}";
         return symptom.Kind switch
         {
-            SymptomKind.UnsealedTransactions => With(null, largest, upTo + MetricFormatter.Percent(largest)),
+            SymptomKind.UnsealedTransactions or SymptomKind.FailedScripts =>
+                With(null, largest, upTo + MetricFormatter.Percent(largest)),
             SymptomKind.CrashLoop =>
                 With(nodes, largest, CrashText.Extent(symptom), NameOf(CrashLoops.MainCause(symptom.Worst.Run))),
             SymptomKind.StuckNodes => With(nodes, null, who),

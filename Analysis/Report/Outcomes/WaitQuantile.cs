@@ -89,7 +89,7 @@ internal sealed record WaitQuantile(MetricDefinition Latency, IReadOnlyList<Wait
         if (sample.Runs.Any(run => run.ForkedSince is not null)) return null;
         if (!sample.Runs.Any(run => run.IsDisturbed))
             return TypicalTime.Read(sample, latency) is { } whole ? new Wait(whole, null, null) : null;
-        TypicalTime?[] periods = [.. Enum.GetValues<Period>()
+        TypicalTime?[] periods = [.. RunPeriods.Parts
             .Select(period => TypicalTime.Read(sample, PeriodMetrics.In(latency, period).Name))];
         TypicalTime? before = periods[(int)Period.Before];
         // A period with stalls or endless waits of its own is no reference, but may be the worst one.

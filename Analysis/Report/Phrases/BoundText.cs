@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
@@ -18,6 +19,19 @@ internal static class BoundText
 
     /// <summary>For instance <c>expect halted ≤ 0%</c>.</summary>
     public static string Name(BoundResult bound) => (bound.Key is BoundKey.Expect ? "expect " : "limit ") + bound.Bound;
+
+    /// <summary>The period of disturbed runs that decided, as in <c> in the worst two minutes</c>; empty for others.
+    /// </summary>
+    public static string When(BoundResult bound)
+    {
+        Measurement[] runs = [.. bound.Check.Runs.Select(check => check.Run).OfType<Measurement>()];
+        if (!Array.Exists(runs, run => run.IsDisturbed)) return "";
+        if (bound.Check.Bound.Limit.IsOfWholeRun) return " over the whole run";
+        if (bound.Period is not { } period) return "";
+        bool isStandIn = period is Period.After
+            && Array.TrueForAll(runs, run => run.Periods?.Settling is not Settling.Settled);
+        return isStandIn ? " in the last two minutes" : $" {PeriodMetrics.When(period)}";
+    }
 
     /// <summary>The value behind a verdict. For an unknown one, also why, and how to get the value.</summary>
     public static string Evidence(BoundResult bound)
@@ -112,7 +126,7 @@ internal static class BoundText
         UnknownCause.ZeroReference => "write the bound in the metric's unit instead of a percentage",
         UnknownCause.NeverSettles =>
             "remove the lasting fault, load or drift that keeps the network from settling, or bound a latency instead",
-        UnknownCause.LostTransactions => "bound tx-lost and tx-refused, or a lower percentile",
+        UnknownCause.LostTransactions => "bound tx-lost, or a lower percentile",
         UnknownCause.Censored or UnknownCause.ShortTail => "lengthen the runs",
         UnknownCause.NoCase => "add such cases to the scenario, or bound diverged-run",
         UnknownCause.FewSeeds => Invariant($"use at least {Median.Fewest} seeds"),
@@ -144,7 +158,7 @@ internal static class BoundText
         Measurement[] measured = [.. runs.Select(run => run.Run).OfType<Measurement>()];
         EndlessWaits?[] endless = [.. runs
             .Where(one => one.Run is not null && (bound.Max is not null || one.Found.Value == worst))
-            .Select(one => EndlessQuantiles.InRun(one.Run!, bound.Metric))];
+            .Select(one => EndlessQuantiles.InRun(one.Run!, PeriodMetrics.NameIn(bound.Metric, one.Period)))];
         EndlessWaits? never = endless.MaxBy(waits => waits?.Share);
         string text = new Figure(worst.Value, NotationOf(bound, worst.Value), worst.Bound) { Never = never }.Words.Text;
         int judged = runs.Count(run => run.Found.Value is not null);

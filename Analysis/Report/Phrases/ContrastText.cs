@@ -49,6 +49,7 @@ internal static class ContrastText
     /// <summary>The same for a set against the baseline.</summary>
     public static string Verdict(JudgedMetric metric, Judged judged) => judged.IsUnpaired ? Unpaired
         : judged.IsUntested ? NotTested
+        : judged.IsDiluted ? "unequal periods"
         : Verdict(Contrast.WithBaseline(metric, judged));
 
     /// <summary>Red is for problems, and a worse value alone is none.</summary>

@@ -17,7 +17,8 @@ internal static class UnsealedText
     private static (string Predicate, string Noun) Words(Measurement[] runs)
     {
         // A small share of the whole run would not say why this is a problem.
-        if (runs is not [] && runs.All(run => run.Health is { } health && LossSymptom.IsBrief(health)))
+        if (runs is not [] && runs.All(run => run.Health is { UnsealedShare: <= LossSymptom.LargestShare } health
+            && LossSymptom.IsIn(health.WorstLoss)))
         {
             string worst = MetricFormatter.Percent(runs.Max(run => run.Health!.WorstLoss!.Value.Share)).Text;
             string inTime = runs.Any(run => run.Health!.LateShare >= Negligible) ? " in time" : "";

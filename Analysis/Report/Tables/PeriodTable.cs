@@ -14,7 +14,7 @@ internal static class PeriodTable
         return
         [
             new SummaryTable("Latency by period, median over runs",
-                ["", .. Enum.GetValues<Period>().Select(PeriodMetrics.NameOf)],
+                ["", .. RunPeriods.Parts.Select(PeriodMetrics.NameOf)],
                 [.. latencies.SelectMany(_ => samples, (latency, sample) => Row(result, latency, sample))], []),
         ];
     }
@@ -30,7 +30,7 @@ internal static class PeriodTable
         return
         [
             Label(result, latency, sample),
-            .. Enum.GetValues<Period>().Select(period => Cell(sample.In(latency, period))),
+            .. RunPeriods.Parts.Select(period => Cell(sample.In(latency, period))),
         ];
 
         Prose Cell(IntervalEstimate? median) => new MetricFormatter(latency, [median?.Value]).Cell(median)

@@ -34,7 +34,7 @@ internal sealed class LimitRange(ScenarioResult result)
     public string Text()
     {
         string subject = HasSeveral ? "The limits" : $"The limit on {Called(Binding)}"
-            + PeriodText.OverWholeRun(result, Binding.Metric, Binding.Condition);
+            + BoundText.When(Binding);
         string key = new LevelNames(result).Key;
         var alike = Lines.GroupBy(line => string.Join("; ", Clauses(line.Points, key: null))).ToArray();
         if (alike.Length > 1)

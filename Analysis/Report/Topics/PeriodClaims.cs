@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
@@ -27,9 +28,9 @@ internal static class PeriodClaims
         return claims with
         {
             Details = [During(result, samples)],
-            Qualifiers = [ShortRuns.Sentence(result)],
+            Qualifiers = [ComparedAtWorst(result, samples), ShortRuns.Sentence(result)],
             Caveats = samples.GroupBy(one => one.Condition)
-                .Select(same => ("period", (Prose?)(Times(result, [.. same]) + Lengths([.. same])))),
+                .Select(same => ("period", (Prose?)Times(result, [.. same]))),
         };
     }
 
@@ -43,7 +44,7 @@ internal static class PeriodClaims
     /// <summary>A latency in all its periods, as a row of Results; none if it was not measured.</summary>
     public static Prose[] Course(SamplePeriods sample, string latency, string where = "")
     {
-        Prose[] values = [.. Enum.GetValues<Period>().Where(period => sample.In(latency, period) is not null)
+        Prose[] values = [.. RunPeriods.Parts.Where(period => sample.In(latency, period) is not null)
             .Select(period => Say($"{Value(latency, sample.In(latency, period)!)} {PeriodMetrics.When(period)}"))];
         string name = MetricFormatter.Capitalized(MetricCatalogue.Named(latency).Called);
         return values is [] ? [] : [Say($"{name}{where}: {Joined(values, "and")}.")];
@@ -69,14 +70,19 @@ internal static class PeriodClaims
         return highestFirst.FirstOrDefault();
     }
 
-    /// <summary>How long the temporary disturbances last, if that differs. A longer one can look milder.</summary>
-    private static Prose Lengths(SamplePeriods[] sets)
+    /// <summary>Why the worst two minutes rank the sets; null unless their disturbances differ in length.</summary>
+    private static Prose? ComparedAtWorst(ScenarioResult result, SamplePeriods[] samples)
     {
-        SamplePeriods[] all = [.. sets.Where(one => one.HasDuring).OrderBy(one => one.DuringSeconds)];
-        if (all is not [var shortest, .., var longest] || Length(shortest).Equals(Length(longest))) return "";
-        return $" During lasts from {Length(shortest)} with {shortest.Set} to {Length(longest)} with {longest.Set}.";
+        if (!result.RankingMetrics.Any(PeriodMetrics.IsOfWorst)) return null;
+        return (
+            from sets in samples.Where(sample => sample.DisturbedTime is not null).GroupBy(sample => sample.Condition)
+            let shortest = sets.MinBy(sample => sample.DisturbedTime!.Value.Seconds)
+            let longest = sets.MaxBy(sample => sample.DisturbedTime!.Value.Seconds)
+            where UnequalDisturbances.Differ(shortest.DisturbedTime, longest.DisturbedTime)
+            select Say($"The disturbance lasts {Length(shortest)} with {shortest.Set} and {Length(longest)} with "
+                + $"{longest.Set}, so their worst two minutes are compared.")).FirstOrDefault();
 
-        static Prose Length(SamplePeriods one) => Notation.Seconds.Text(one.DuringSeconds ?? 0);
+        static Prose Length(SamplePeriods sample) => Notation.Seconds.Text(sample.DisturbedTime!.Value.Seconds);
     }
 
     private static string NameOf(IEnumerable<Disturbance> all) =>

@@ -26,7 +26,7 @@ internal static class PeriodCosts
     }
 
     private static bool IsOfChange(ScenarioResult result, Contrast loss) =>
-        loss.IsCostOfChange && PeriodMetrics.Find(loss.Metric)?.Period is Period.During
+        loss.IsCostOfChange && PeriodMetrics.Find(loss.Metric)?.Period is Period.During or Period.Worst
         && -loss.MedianGain > loss.Margin && SamplePeriods.Of(result, loss.Set, loss.Condition) is { HasDuring: true };
 
     private static bool IsOfRecovery(ScenarioResult result, Contrast loss)

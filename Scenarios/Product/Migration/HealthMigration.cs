@@ -8,7 +8,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>Derives the health of a run of a release up to 0.12.0 from what that release stored.</summary>
+/// <summary>Derives the health of a run of an earlier format from what that stored.</summary>
 internal static class HealthMigration
 {
     /// <summary>Observers that follow different nodes agree on a length within this many seconds.</summary>
@@ -20,6 +20,7 @@ internal static class HealthMigration
         return health with
         {
             Repairs = health.Repairs is [] ? [.. FindRepairs(run with { Health = health })] : health.Repairs,
+            WorstLoss = FindWorstLoss(health),
             Crashes = health.Crashes is [] ? [.. FindCrashes(run)] : health.Crashes,
             ScheduleErrorSeconds = health.ScheduleErrorSeconds ?? health.ScheduleError * end.TotalSeconds,
         };
@@ -32,7 +33,8 @@ internal static class HealthMigration
         Health health = HealthIndicators.Of(run);
         if (health is { UnsealedShare: not null, Fates: null }) yield return NotStored.TransactionFates;
         if (health is { UnsealedShare: not null, LateShare: null }) yield return NotStored.Overloads;
-        if (MayHideBriefLoss(health)) yield return NotStored.BriefLosses;
+        if (MayHideBriefLoss(health) || run[DivergenceMetrics.ScriptsRefused.Name] > 0)
+            yield return NotStored.BriefLosses;
         if (health.Keyless is null && run[EpochMetrics.DkgShares.Name] < 1) yield return NotStored.KeylessNodes;
         if (health is { ScheduleError: { } error, ScheduleErrorSeconds: null })
         {
@@ -75,10 +77,16 @@ internal static class HealthMigration
         };
     }
 
-    /// <summary>Only 0.12.0 stored the worst two minutes. They matter if some transactions failed, but too few for a
-    /// symptom of the whole run.</summary>
-    private static bool MayHideBriefLoss(Health health) => health.WorstLoss is null && !LossSymptom.IsIn(health)
-        && (health.Fates?.Failed ?? health.UnsealedShare - (health.LateShare ?? 0)) > 0;
+    /// <summary>The stored two minutes lack the late transactions, and releases before 0.12.0 stored none. But some
+    /// two minutes are at least as bad as the whole run.</summary>
+    private static LossWindow? FindWorstLoss(Health health) =>
+        health.UnsealedShare is > LossSymptom.LargestShare and var share && !LossSymptom.IsIn(health.WorstLoss)
+            ? new LossWindow(share)
+            : health.WorstLoss;
+
+    /// <summary>Whether some transactions were harmed that the stored two minutes leave out.</summary>
+    private static bool MayHideBriefLoss(Health health) => !LossSymptom.IsIn(FindWorstLoss(health))
+        && (health.LateShare > 0 || (health.WorstLoss is null && (health.Fates?.Failed ?? health.UnsealedShare) > 0));
 
     private static bool IsDelay(Disturbance one, SimTime end) => one is { IsTemporary: true, IsOfConsensus: true }
         && !(one.Kind is DisturbanceKind.Fault && new Window(one.From, one.Until).LastsUntil(end));

@@ -10,10 +10,10 @@ namespace FlowSim.Scenarios.Records;
 /// member tell which release wrote a record.</remarks>
 internal static class RecordMigration
 {
-    /// <summary>The format of shard files up to 0.12.0.</summary>
-    public const string FirstShards = "flowsim-shard/1";
+    /// <summary>The formats of shard files with the rows of record formats 3 and 4.</summary>
+    public const string FirstShards = "flowsim-shard/1", SecondShards = "flowsim-shard/2";
 
-    private const string First = "flowsim-run/1", UpTo0120 = "flowsim-run/3";
+    private const string First = "flowsim-run/1", UpTo0120 = "flowsim-run/3", Fourth = "flowsim-run/4";
 
     /// <summary>Parses a record file.</summary>
     /// <param name="key">The scenario, set and seed for a record that does not store its own.</param>
@@ -21,15 +21,17 @@ internal static class RecordMigration
     public static RunRecord Read(byte[] bytes, RunKey key) => RecordText.Read(bytes, key, format => format switch
     {
         First => Complete(FirstRecord.Read(JsonNode.Parse(bytes)!.AsObject())),
-        UpTo0120 => Complete(MigrateRows(JsonNode.Parse(bytes)!).Deserialize(RecordJson.Default.RunJson)!.Record(key)),
+        UpTo0120 or Fourth => Complete(
+            MigrateRows(JsonNode.Parse(bytes)!, format).Deserialize(RecordJson.Default.RunJson)!.Record(key)),
         _ => null,
     });
 
     /// <summary>Decodes a run of a shard file.</summary>
     public static RunRecord Read(StoredRun run, RunKey key)
     {
-        if (run.Layout is not FirstShards) return run.Format.Read(run.Id, run.Packed, key);
-        JsonNode json = MigrateRows(JsonNode.Parse(PackedRun.Unpacked(run.Packed))!);
+        if (run.Layout is not (FirstShards or SecondShards)) return run.Format.Read(run.Id, run.Packed, key);
+        JsonNode json = MigrateRows(
+            JsonNode.Parse(PackedRun.Unpacked(run.Packed))!, run.Layout is FirstShards ? UpTo0120 : Fourth);
         return Complete(run.Format.Read(run.Id, json.Deserialize(RecordJson.Default.JsonElement), key));
     }
 
@@ -37,17 +39,19 @@ internal static class RecordMigration
     public static string MigrateText(string record)
     {
         JsonNode json = JsonNode.Parse(record)!;
-        return (string?)json["format"] is UpTo0120 ? MigrateRows(json).ToJsonString() : record;
+        return (string?)json["format"] is (UpTo0120 or Fourth) and var format
+            ? MigrateRows(json, format).ToJsonString()
+            : record;
     }
 
-    /// <summary>Gives a run of a release up to 0.12.0 today's values and health, and lists its gaps.</summary>
+    /// <summary>Gives a run of an earlier format today's values and health, and lists its gaps.</summary>
     public static Measurement Complete(Measurement stored, SimTime end)
     {
         Measurement run = stored;
         // Releases before 0.9.0 stored this 0 for a schedule that they did not judge.
         if (run[ScheduleDrift.OffSchedule.Name] is 0 && run[ScheduleDrift.Drift.Name] is null)
             run = run with { Values = [.. run.Values.Where(value => value.Name != ScheduleDrift.OffSchedule.Name)] };
-        run = run.WithoutUnobservedZeros();
+        run = CountRefusalsAsLost(run.WithoutUnobservedZeros());
         return run with
         {
             Health = HealthMigration.Migrate(run, end),
@@ -58,17 +62,37 @@ internal static class RecordMigration
     private static RunRecord Complete(RunRecord record) =>
         record with { Measurement = Complete(record.Measurement, new SimTime(record.EndedAtNanoseconds)) };
 
-    private static JsonNode MigrateRows(JsonNode run)
+    /// <summary>Before format 5, <c>tx-lost</c> left them out.</summary>
+    private static Measurement CountRefusalsAsLost(Measurement run) =>
+        run.Health?.Fates is not { Refused: > 0 } fates ? run : run with
+        {
+            Values = [.. run.Values.Select(value =>
+                value.Name == LossMetrics.Lost.Name ? value with { Value = fates.FailedShare } : value)],
+        };
+
+    private static JsonNode MigrateRows(JsonNode run, string format)
+    {
+        if (format is UpTo0120) MigrateToFourth(run);
+        (run["periods"] as JsonArray)?.Add((JsonNode)new JsonArray());
+        if (run["health"] is not JsonObject health || health["worstLoss"] is not JsonArray loss) return run;
+
+        // The worst two minutes were their first second, and their failed and submitted transactions.
+        (long from, long failed, long submitted) = ((long)loss[0]!, (long)loss[1]!, (long)loss[2]!);
+        health["worstLoss"] = failed == 0 ? new JsonArray((JsonNode)0.0) : new JsonArray(failed / (double)submitted,
+            SimTime.FromSeconds(from).Nanoseconds, SimTime.FromSeconds(from + SecondRange.WindowLength).Nanoseconds);
+        return run;
+    }
+
+    private static void MigrateToFourth(JsonNode run)
     {
         Lengthen(run["disruptions"]);
         // A last number of the load served only the readers of releases before 0.11.0.
         if (run["health"]?["load"] is JsonArray load) load.RemoveAt(6);
-        if (run["periods"] is not JsonArray periods) return run;
+        if (run["periods"] is not JsonArray periods) return;
 
         // This flag ordered columns. The seconds to catch up were written only if there were any.
         periods.RemoveAt(6);
         if (periods.Count == 7) periods.Add((JsonNode?)null);
-        return run;
     }
 
     /// <summary>Rows before 0.11.0 lack the faults and the disruptions of execution, and later ones a flag.</summary>
@@ -92,6 +116,7 @@ internal static class RecordMigration
         if (run.Disruptions is null && run[BlockShares.Min.Name] is null) yield return NotStored.BlockShares;
         if (run.Budget is null && run[PipelineMetrics.Unsealed.Name] is not null) yield return NotStored.LatencyBudget;
         if (run.Periods is null) yield return NotStored.Periods;
+        if (run.IsDisturbed) yield return NotStored.WorstPeriod;
         if (MixesInUnfinished(run)) yield return NotStored.UnfinishedWaits;
     }
 

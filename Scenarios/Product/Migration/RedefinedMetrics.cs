@@ -23,6 +23,8 @@ internal static class RedefinedMetrics
         if (WasUnobservedZero(metric, before, now) || WasFalselyOffSchedule(metric, before, now)) return true;
         if (WasBiased(metric, before, now)) return true;
 
+        if (IsAmong([TransactionHarm.Slow]) || WasOfWholeRun(metric, before, now)) return true;
+
         // Clients polled at a fixed phase.
         if (IsBefore(5) && IsAmong([.. PipelineMetrics.ToldExecuted, .. PipelineMetrics.ToldSealed])) return true;
         if (IsBefore(6) && IsAmong([Recovery.Overshoot, .. StageLoads.All])) return true;
@@ -64,6 +66,18 @@ internal static class RedefinedMetrics
         double was = before.Figures.GetValueOrDefault(metric).Value;
         return biased.Understates(metric, was)
             || (metric == HealthObserver.Symptoms.Name && was - now.Figures.GetValueOrDefault(metric).Value is 1);
+    }
+
+    /// <summary>Before 0.13.0, <c>tx-lost</c> left out refusals, late transactions were a symptom only as a share of
+    /// the whole run, and failed scripts were none.</summary>
+    private static bool WasOfWholeRun(string metric, RunLine before, RunLine now)
+    {
+        if (before.Digest != now.Digest) return false;
+        if (metric == LossMetrics.Lost.Name) return IsAboveZero(PipelineMetrics.Refused);
+        return metric == HealthObserver.Symptoms.Name && (IsAboveZero(LossMetrics.Lost)
+            || IsAboveZero(TransactionHarm.Slow) || IsAboveZero(DivergenceMetrics.ScriptsRefused));
+
+        bool IsAboveZero(MetricDefinition count) => now.Figures.GetValueOrDefault(count.Name).Value > 0;
     }
 
     /// <summary>The metrics that releases before 0.8.0 could not measure in a run, and later ones may.</summary>

@@ -86,7 +86,7 @@ internal static class ScriptLength
         if (criteria.Decides.Count == 0 && run.Spec.MayChangeSpeed) return true;
         return run.Scenario.NamedMetrics.Any(metric => criteria.RanksByPeriod(metric.Name)
             || metric.Name is RunPeriods.RecoveryLength
-            || PeriodMetrics.Find(metric.Name) is { Period: Period.Recovery or Period.After });
+            || PeriodMetrics.Find(metric.Name) is { Period: Period.Recovery or Period.After or Period.Worst });
     }
 
     /// <summary>Plans with the first trial length that is valid.</summary>

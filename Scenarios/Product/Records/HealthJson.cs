@@ -14,7 +14,7 @@ internal static class HealthJson
         Repairs = "repairs_ns", RealTime = "realTimeBlocks_ns", Late = "lateShare", Crashes = "crashes",
         Keyless = "keyless", Overloads = "overloads", Load = "load", Drops = "drops",
         ErrorSeconds = "scheduleError_s", Clocks = "wrongClocks", Fates = "fates", Held = "heldRollouts",
-        WorstLoss = "worstLoss", Nodes = "nodes", KeylessNames = "keylessNodes";
+        WorstLoss = "worstLoss", WorstScripts = "worstScripts", Nodes = "nodes", KeylessNames = "keylessNodes";
 
     public static JsonObject? Of(Health? health)
     {
@@ -39,8 +39,8 @@ internal static class HealthJson
             (Drops, health.Drops is not { } drops ? null
                 : new JsonArray(drops.Submitted, drops.ByTransactionPools, drops.ByGuaranteePools)),
             (Fates, health.Fates is { } fates ? FatesJson.Write(fates) : null),
-            (WorstLoss, health.WorstLoss is not { } loss ? null
-                : new JsonArray(loss.FromSecond, loss.Failed, loss.Submitted)),
+            (WorstLoss, Row(health.WorstLoss)),
+            (WorstScripts, Row(health.WorstScripts)),
             (Stuck, Rows(health.Stuck, name => name)),
             (Behind, Rows(health.Behind, node => new JsonArray(node.Name, node.Blocks, node.IsWithRole))),
             (Held, Rows(health.HeldRollouts, one => new JsonArray(one.Image, one.Restarted, one.Planned, one.IsOver))),
@@ -90,8 +90,8 @@ internal static class HealthJson
                 ? new PoolDrops(all, transactions, guaranteed)
                 : null,
             Fates = Member(Fates) is { } fates ? FatesJson.Read(fates) : null,
-            WorstLoss = Member(WorstLoss) is not { } loss ? null
-                : new LossWindow(loss[0].GetInt32(), loss[1].GetInt64(), loss[2].GetInt64()),
+            WorstLoss = WindowOf(Member(WorstLoss)),
+            WorstScripts = WindowOf(Member(WorstScripts)),
             Stuck = List(Stuck, name => string.Intern(name.GetString()!)),
             Behind = List(Behind, row =>
                 new LaggingNode(string.Intern(row[0].GetString()!), row[1].GetInt64(), row[2].GetBoolean())),
@@ -124,6 +124,16 @@ internal static class HealthJson
             ? (JsonNode?[])[plan.Kind.ToString(), plan.Wait.Nanoseconds, plan.Rest.Nanoseconds]
             : [],
     ]);
+
+    private static JsonArray? Row(LossWindow? worst) => worst switch
+    {
+        null => null,
+        (var share, { From: var from, Until: { } until }) => new(share, from.Nanoseconds, until.Nanoseconds),
+        { Share: var share } => new JsonArray((JsonNode)share),
+    };
+
+    private static LossWindow? WindowOf(JsonElement? stored) => stored is not { } row ? null
+        : new LossWindow(row[0].GetDouble(), row.GetArrayLength() == 1 ? null : new(Time(row[1]), Time(row[2])));
 
     private static Stall StallOf(JsonElement row) =>
         new(Named<StalledStage>(row[0]), Time(row[1]), Duration(row[2]), row[3].GetBoolean())

@@ -11,7 +11,8 @@ internal static class PeriodJson
     public static JsonArray? Of(RunPeriods? periods, bool hasCurves) => periods is null ? null : new(
         new JsonArray([.. periods.Disturbances.Select(Row)]), periods.End.Nanoseconds, (int)periods.Settling,
         new JsonArray([.. periods.Values.Select(Row)]), periods.AfterFrom?.Nanoseconds, periods.NeededEnd?.Nanoseconds,
-        hasCurves && periods.Curves is { } curves ? Convert.ToBase64String(curves) : null, periods.CatchUpSeconds);
+        hasCurves && periods.Curves is { } curves ? Convert.ToBase64String(curves) : null, periods.CatchUpSeconds,
+        new JsonArray([.. periods.LastWindow.Select(Row)]));
 
     public static RunPeriods? Read(JsonElement? stored) => stored is not { } row ? null : new(
         [.. row[0].EnumerateArray().Select(DisturbanceOf)], new SimTime(row[1].GetInt64()), (Settling)row[2].GetByte(),
@@ -21,6 +22,7 @@ internal static class PeriodJson
         NeededEnd = TimeOf(row[5]),
         Curves = row[6].ValueKind is JsonValueKind.Null ? null : row[6].GetBytesFromBase64(),
         CatchUpSeconds = row[7].ValueKind is JsonValueKind.Null ? null : row[7].GetDouble(),
+        LastWindow = [.. row[8].EnumerateArray().Select(ValueOf)],
     };
 
     private static JsonArray Row(Disturbance one) =>

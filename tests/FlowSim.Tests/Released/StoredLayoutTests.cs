@@ -35,7 +35,7 @@ public sealed class StoredLayoutTests
         byte[] text = Encoding.UTF8.GetBytes(string.Join(' ', members.Order(StringComparer.Ordinal)));
 
         Assert.That((RecordText.Format, ShardFile.Format, Convert.ToHexStringLower(SHA256.HashData(text))[..12]),
-            Is.EqualTo(("flowsim-run/4", "flowsim-shard/2", "d3babb4b8873")), Advice);
+            Is.EqualTo(("flowsim-run/5", "flowsim-shard/3", "d78717a9612d")), Advice);
     }
 
     /// <summary>A new cell in a row shows as a difference from the stored rows, until the migration adds it.</summary>
@@ -63,7 +63,7 @@ public sealed class StoredLayoutTests
     public void A_record_of_an_older_build_is_compared_in_todays_layout()
     {
         const string Older = """{"format":"flowsim-run/3","periods":[[],9,0,[],null,null,true,"a+b="]}""";
-        byte[] newer = """{"format":"flowsim-run/4","periods":[[],9,0,[],null,null,"a+b=",null]}"""u8.ToArray();
+        byte[] newer = """{"format":"flowsim-run/5","periods":[[],9,0,[],null,null,"a+b=",null,[]]}"""u8.ToArray();
 
         Assert.That(ChangedFigure.KnownToBoth(RecordMigration.MigrateText(Older), newer), Is.Empty);
     }

@@ -10,9 +10,12 @@ internal static class PeriodFormat
     private static readonly string[] Periods =
         [.. Enum.GetValues<Period>().Select(PeriodMetrics.NameOf), PeriodMetrics.WholeRun[1..]];
 
-    /// <summary>Every latency with every period.</summary>
+    /// <summary>Every latency and share with each of its periods.</summary>
     public static IReadOnlyList<string> Names { get; } =
-        [.. PeriodMetrics.Latencies.SelectMany(_ => Periods, (one, period) => $"{one.Name}:{period}")];
+    [
+        .. PeriodMetrics.Latencies.Concat(PeriodMetrics.Shares)
+            .SelectMany(metric => PeriodsOf(metric.Name), (metric, period) => $"{metric.Name}:{period}"),
+    ];
 
     /// <param name="parsePlain">Parses a name without a period.</param>
     /// <exception cref="FormatException">There is no such metric.</exception>
@@ -27,13 +30,18 @@ internal static class PeriodFormat
         // A released spelling may have a colon in the place of a hyphen.
         if (Nearest.Same(text, [.. MetricCatalogue.Known.Select(metric => metric.Name)]) is { } whole) return whole;
         string latency = parsePlain(name);
-        if (!PeriodMetrics.IsLatency(latency))
+        if (!PeriodMetrics.HasPeriods(latency))
         {
             throw new FormatException($"{latency} has no periods; remove ':{written}', or name a latency quantile "
                 + $"such as {PeriodMetrics.In(ArrivalObserver.FinalP99.Name, Period.After).Name}");
         }
 
-        return Nearest.Same(written, Periods) is { } period ? $"{latency}:{period}"
-            : throw new FormatException($"'{written}' is not a period; write one of {string.Join(", ", Periods)}");
+        string[] own = PeriodsOf(latency);
+        return Nearest.Same(written, own) is { } period ? $"{latency}:{period}"
+            : throw new FormatException($"'{written}' is not a period of {latency}; write one of "
+                + string.Join(", ", own));
     }
+
+    private static string[] PeriodsOf(string metric) => PeriodMetrics.IsLatency(metric) ? Periods
+        : [.. PeriodMetrics.OfBounds.Select(PeriodMetrics.NameOf), PeriodMetrics.WholeRun[1..]];
 }

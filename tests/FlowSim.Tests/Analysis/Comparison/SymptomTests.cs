@@ -62,19 +62,19 @@ public sealed class SymptomTests
     [TestCase(new[] { 0.21, 0, 0 }, 1)]
     [TestCase(new[] { 0.13, 0.15, 0.05 }, 2)]
     public void Unsealed_transactions_count_from_10_percent_of_each_run(double[] shares, int runs) =>
-        Assert.That(Symptoms.Of([.. shares.Select(share => With(new Health { UnsealedShare = share }))])
+        Assert.That(Symptoms.Of([.. shares.Select(share => With(Unsealed(share)))])
             .Sum(one => one.Each.Count), Is.EqualTo(runs));
 
     [TestCase(0.22, true)]
     [TestCase(0.8, false)]
     public void A_stall_explains_only_its_share_of_the_transactions(double share, bool follows) => Assert.That(
-        Judged(With(new Health { Stalls = [Stalled(StalledStage.Sealing, 100, 150)], UnsealedShare = share })),
+        Judged(With(Unsealed(share) with { Stalls = [Stalled(StalledStage.Sealing, 100, 150)] })),
         Is.EqualTo([(SealingStall, false), (UnsealedTransactions, follows)]));
 
     [Test]
     public void An_overload_explains_the_lag_of_execution_but_not_that_of_another_node()
     {
-        Health overloaded = new() { UnsealedShare = 0.5, Behind = [new("execution-001", 400, IsWithRole: true)] };
+        Health overloaded = Unsealed(0.5) with { Behind = [new("execution-001", 400, IsWithRole: true)] };
         Assert.That(Judged(With(overloaded))[^1], Is.EqualTo((NodesBehind, true)));
 
         Measurement run = With(overloaded with { Behind = [.. overloaded.Behind, new("access-001", 150, false)] });
@@ -177,7 +177,8 @@ public sealed class SymptomTests
             Fallback = new Bounded(5, Bound.AtLeast),
             UnsealedShare = 0.25,
             LateShare = 0.125,
-            WorstLoss = new(30, 12, 200),
+            WorstLoss = new(0.06, new(SimTime.FromSeconds(30), SimTime.FromSeconds(150))),
+            WorstScripts = new(0.5),
             Repairs = [new(At(6), At(7)), new(At(8), null)],
             RealTimeBlocks = new(At(9), At(10), At(11)),
             Crashes = [new("execution-002", CrashCause.Bug, 3)],
@@ -216,4 +217,6 @@ public sealed class SymptomTests
 
     private static (SymptomKind Kind, bool IsConsequence)[] Judged(Measurement run) =>
         [.. Symptoms.Of(run).Select(one => (one.Kind, one.IsConsequence))];
+
+    private static Health Unsealed(double share) => new() { UnsealedShare = share, WorstLoss = new(share) };
 }

@@ -91,7 +91,7 @@ public sealed class TransactionTimesTests
     private static IReadOnlyDictionary<string, double> Report(TransactionTimes times, double end)
     {
         var sheet = new MetricSheet();
-        times.Report(sheet, At(end));
+        times.Report(sheet, At(end), refusedInRun: 0);
         return sheet.Measured(MetricCatalogue.All)
             .ToDictionary(value => value.Name, value => value.Value, StringComparer.Ordinal);
     }

@@ -22,23 +22,32 @@ public sealed class LossGateTests
     [TestCase(600, 587, 600, 13, 120)]
     [TestCase(600, 100, 400, 120, 120)]
     [TestCase(600, 300, 310, 10, 120)]
-    [TestCase(600, 300, 309, 0, 0)]
+    [TestCase(600, 300, 309, 0, 120)]
     [TestCase(90, 70, 90, 20, 90)]
+    [TestCase(90, 20, 40, 20, 120)]
     public void The_worst_window_is_as_long_wherever_it_lies(int end, int from, int until, int failed, int submitted)
     {
-        LossWindows windows = new();
+        TimedShares calls = new();
         foreach (int second in Enumerable.Range(0, end).Reverse())
-            windows.Count(At(second), hasFailed: second >= from && second < until);
-        LossWindow worst = windows.FindWorst(At(end));
-        Assert.That((worst.Failed, worst.Submitted), Is.EqualTo(((long)failed, (long)submitted)));
-
-        static SimTime At(int second) => SimTime.Zero + SimDuration.FromSeconds(second);
+            calls.Count(SimTime.FromSeconds(second), isPart: second >= from && second < until);
+        Assert.That(LossWindows.FindWorst(calls, SimTime.FromSeconds(end)).Share,
+            Is.EqualTo(failed / (double)submitted).Within(1e-12));
     }
 
-    [TestCase(12, 0.1, false)]
+    /// <remarks>A call every 20 s gives two minutes only six.</remarks>
+    [TestCase(1, 1.0)]
+    [TestCase(4, 10 / 37.0)]
+    public void A_window_grows_until_it_has_ten_failures(int everyNthFails, double share)
+    {
+        TimedShares calls = new();
+        foreach (int call in Enumerable.Range(0, 100))
+            calls.Count(SimTime.FromSeconds(20 * call), isPart: call % everyNthFails == 0);
+        Assert.That(LossWindows.FindWorst(calls, SimTime.FromSeconds(2_000)).Share, Is.EqualTo(share).Within(1e-12));
+    }
+
+    [TestCase(12, 0.2, false)]
     [TestCase(13, 0.01, true)]
-    [TestCase(0, 0.11, true)]
-    public void Either_share_is_a_symptom_whatever_the_other_runs(int failedOf120, double ofRun, bool isSymptom)
+    public void Only_the_worst_window_counts_whatever_the_other_runs(int failedOf120, double ofRun, bool isSymptom)
     {
         Measurement healthy = Measured("duration: 50s");
         Measurement run = With(ofRun, failedOf120);
@@ -47,8 +56,36 @@ public sealed class LossGateTests
 
         Measurement With(double unsealed, int failed) => healthy with
         {
-            Health = healthy.Health! with { UnsealedShare = unsealed, WorstLoss = new(0, failed, 120) },
+            Health = healthy.Health! with { UnsealedShare = unsealed, WorstLoss = new(failed / 120.0) },
         };
+    }
+
+    [TestCase("decides: [tx-seal-p99]"), TestCase("warmup-views: 250"), TestCase("duration: 50m"), Long]
+    public void Late_transactions_are_a_symptom_however_long_the_run_or_its_warm_up(string key)
+    {
+        using Tiny tiny = new(Script(key, $"sets: [ {Own} ]", Network.Replace("access: 1", "access: 2"),
+            Rollout(from: 30, downtime: 240).Replace("role: collection", "role: access, count: 1")));
+        Assert.That(tiny.AsTyped("run").Code, Is.EqualTo(ExitCode.ExpectationMissed));
+        Assert.That(tiny.LastResult!.Samples[0].Runs[0].Health!.LateShare, Is.Positive);
+    }
+
+    [TestCase("150s"), TestCase("6m")]
+    public void A_few_refusals_are_no_symptom_in_a_short_run_either(string duration)
+    {
+        Measurement run = Measured(Network, Quick, Load("rate: 0.5"), $"duration: {duration}", "seeds: [3]",
+            "faults: [ { crash: { role: collection }, during: 50s..59s } ]");
+        Assert.That(run.Health!.Fates!.Failed, Is.InRange(1, 9));
+        Assert.That(run["symptoms"], Is.Zero);
+    }
+
+    [TestCase("60s..100s", ExitCode.ExpectationMissed), TestCase("60s..64s", ExitCode.Ok)]
+    public void Failed_scripts_are_a_symptom_by_the_same_rule(string during, int code)
+    {
+        using Tiny tiny = new(Text(Quick, Load("rate: 2, scripts: 0.5"), $"sets: [ {Own} ]", NoSymptoms, "duration: 8m",
+            $"faults: [ {{ partition: [ {{ role: access }}, {{ role: execution }} ], during: {during} }} ]"));
+        Assert.That(tiny.AsTyped("run").Code, Is.EqualTo(code));
+        Assert.That(tiny.LastResult!.Findings.Any(finding => finding.Code is "failed-scripts"),
+            Is.EqualTo(code is not ExitCode.Ok));
     }
 
     [Test, Long]
@@ -71,7 +108,7 @@ public sealed class LossGateTests
             + "operators: { downtime: 15s }, rollouts: [ { image: new, of: { role: collection }, from: 30s }, "
             + "{ image: new, of: { role: consensus, count: 1 }, from: 60s } ] }"));
         Assert.That(tiny.AsTyped("run").Code, Is.EqualTo(ExitCode.ExpectationMissed));
-        Assert.That(LossSymptom.IsBrief(tiny.LastResult!.Samples[0].Runs[0].Health!));
+        Assert.That(tiny.LastResult!.Samples[0].Runs[0].Health!.UnsealedShare, Is.LessThan(LossSymptom.LargestShare));
     }
 
     [Test, Long]
@@ -117,15 +154,11 @@ public sealed class LossGateTests
     [TestCase("2s..12s"), TestCase("122s..145s"), Long]
     public void A_refusal_in_the_first_or_last_seconds_misses_a_bound_of_0(string during)
     {
-        using Tiny tiny = new(Text(CutOff(during), "warmup-views: 40", "expect: [ { metric: tx-refused, max: 0 } ]"));
-        (int code, string output, _) = tiny.AsTyped("run");
-        Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
-        Assert.That(output, Does.Contain(LossFindings.Gate));
+        using Tiny tiny = new(Text(CutOff(during), "warmup-views: 40", "expect: [ { metric: tx-lost, max: 0 } ]"));
+        Assert.That(tiny.AsTyped("run").Code, Is.EqualTo(ExitCode.ExpectationMissed));
         Measurement run = tiny.LastResult!.Samples[0].Runs[0];
         Assert.That(run["tx-refused"], Is.EqualTo(run.Health!.Fates!.FailedShare).And.Positive);
-        Assert.That(run["tx-lost"], Is.Zero);
-        Assert.That(tiny.LastResult.Findings.Single(one => one.Code is LossFindings.Code).Message,
-            Does.Contain("tx-refused").And.Contain("tx-lost"));
+        Assert.That(run["tx-lost"], Is.EqualTo(run["tx-refused"]));
     }
 
     /// <remarks>Here all unfinished transactions are refused, and <c>tx-unfinished</c> has the latencies' sample.

@@ -45,7 +45,9 @@ public sealed partial class EveryFindingTests
         ["dropped-transactions"] = () => Plain(run => run with { Health = new() { Drops = new(100, 3, 0) } }),
         ["lost-transactions"] = () =>
             Plain(run => run with { Health = new() { Fates = new(97, 0, [new(LossReason.Expired, 3)]) } }),
-        ["unsealed-transactions"] = () => Plain(run => run with { Health = new() { UnsealedShare = 0.3 } }),
+        ["unsealed-transactions"] = () =>
+            Plain(run => run with { Health = new() { UnsealedShare = 0.3, WorstLoss = new(0.3) } }),
+        ["failed-scripts"] = () => Plain(run => run with { Health = new() { WorstScripts = new(0.3) } }),
         ["crash-loop"] = () =>
             Plain(run => run with { Health = new() { Crashes = [new("execution-001", CrashCause.Bug, 5)] } }),
         ["missing-beacon-keys"] = () => Plain(run => run with { Health = new() { Keyless = new(2, 10) } }),

@@ -97,7 +97,7 @@ public sealed class ExpectedSymptomsTests
     {
         string text = Text(Committee, "duration: 30s", "seeds: [1]", Expect);
         Measurement run = Runs(text)[0];
-        run = run with { Health = run.Health! with { UnsealedShare = share, LateShare = 0 } };
+        run = run with { Health = run.Health! with { UnsealedShare = share, WorstLoss = new(share), LateShare = 0 } };
         run = With(RecordMigration.Complete(run, run.Health.End!.Value), share);
         Scenario scenario = ScenarioFile.Of("s.yaml", text).Scenarios[0];
 
@@ -116,7 +116,11 @@ public sealed class ExpectedSymptomsTests
     }
 
     private static Measurement With(Measurement run, double unsealed) =>
-        Symptoms.Counted(run with { Health = run.Health! with { UnsealedShare = unsealed }, SetDrifts = null }, null);
+        Symptoms.Counted(run with
+        {
+            Health = run.Health! with { UnsealedShare = unsealed, WorstLoss = new(unsealed) },
+            SetDrifts = null,
+        }, null);
 
     private static Measurement[] Runs(string text) => [.. Simulate.Yaml(text).Scenarios.Single().Samples[0].Runs];
 

@@ -13,7 +13,7 @@ public sealed class SymptomPageTests
     [Test]
     public void The_only_set_opens_on_its_symptom()
     {
-        PageScenario page = PageOf(Sick("alone", 3, new Health { UnsealedShare = 0.97 }));
+        PageScenario page = PageOf(Sick("alone", 3, new Health { UnsealedShare = 0.97, WorstLoss = new(0.97) }));
         PageRow row = page.Parts!.Problems!.Rows.Single();
         Assert.That((row.Cells[0].Text, row.Cells[0].Run?.Set), Is.EqualTo(("10 of 10", "alone")));
         Assert.That(page.Codes, Is.EqualTo(["unsealed-transactions"]));

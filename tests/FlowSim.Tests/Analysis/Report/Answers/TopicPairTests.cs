@@ -34,7 +34,8 @@ public sealed class TopicPairTests
         {
             Samples = [.. result.Samples.Select(sample => sample with
             {
-                Runs = [.. sample.Runs.Select(run => run with { Health = run.Health! with { UnsealedShare = 0.5 } })],
+                Runs = [.. sample.Runs.Select(run =>
+                    run with { Health = run.Health! with { UnsealedShare = 0.5, WorstLoss = new(0.5) } })],
             })],
         }, "were not sealed"),
         [Topic.Overrides] = (

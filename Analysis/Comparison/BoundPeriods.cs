@@ -1,0 +1,49 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>The periods in which a bound judges disturbed runs, so that no healthy time can make it pass.</summary>
+internal static class BoundPeriods
+{
+    /// <summary>The periods that replace a limit's metric; none if that is judged as it is written.</summary>
+    /// <param name="references">The runs that <c>than</c> names; none without it.</param>
+    public static Period[] Choose(Limit limit, Measurement[] runs, Measurement[] references)
+    {
+        if (UnequalDisturbances.FindReplacement(limit.Metric) is not null)
+        {
+            bool isDiluted = UnequalDisturbances.Differ(DisturbedTime.Of(runs), DisturbedTime.Of(references));
+            return isDiluted ? [Period.Worst] : [];
+        }
+
+        if (limit.IsOfWholeRun || !PeriodMetrics.HasPeriods(limit.Metric.Name)) return [];
+        Measurement[] all = [.. runs, .. references];
+        // What time compression hides stays unknown, although the time after the disturbance is measured.
+        if (Array.Exists(all, run => run.Biased.Unmeasured.Contains(limit.Metric.Name))) return [];
+        return Array.Exists(all, run => run.IsDisturbed) ? PeriodMetrics.OfBounds : [];
+    }
+
+    public static Limit In(this Limit limit, Period period) =>
+        limit with { Metric = PeriodMetrics.In(PeriodMetrics.Plain(limit.Metric.Name), period) };
+
+    public static SetLimit In(this SetLimit bound, Period period) => bound with { Limit = bound.Limit.In(period) };
+
+    /// <summary>Gives a run a value in both periods of a limit, so that none fails for lack of samples.</summary>
+    public static Measurement AddStandIns(this Limit limit, Measurement run)
+    {
+        string plain = PeriodMetrics.Plain(limit.Metric.Name);
+        if (run.Periods is not { IsDisturbed: true } periods || run.Find(plain) is not { } whole) return run;
+        string worstName = limit.In(Period.Worst).Metric.Name, afterName = limit.In(Period.After).Metric.Name;
+        Bounded after = periods.LastWindow.Where(value => value.Name == afterName)
+            .Select(value => (Bounded?)value.Number).FirstOrDefault() ?? run.Find(afterName) ?? whole;
+        Bounded worst = run.Find(worstName)
+            ?? (run.Lacks(NotStored.WorstPeriod) ? whole with { Bound = Bound.AtLeast } : after);
+        MetricValue[] standIns = [new(worstName, worst.Value, worst.Bound), new(afterName, after.Value, after.Bound)];
+        return run with { Periods = periods with { Values = [.. standIns, .. periods.Values] } };
+    }
+
+    /// <summary>A sort key, greatest for the period that decides: the graver verdict, then the larger excess.</summary>
+    public static (BoundVerdict, double) Severity(this Limit limit, BoundVerdict verdict, double? value) =>
+        (verdict, value is { } known ? limit.Excess(known) : double.PositiveInfinity);
+}

@@ -1,0 +1,47 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>Keeps healthy time from winning a comparison. A longer disturbance may hold more of it, which lowers its
+/// quantiles, so two such sets are compared by their worst two minutes instead.</summary>
+internal static class UnequalDisturbances
+{
+    /// <summary>The length of one rollout varies by less between parameter sets.</summary>
+    private const double Tolerance = 0.1;
+
+    /// <summary>The metric that replaces one that a longer disturbance dilutes; null for any other.</summary>
+    public static MetricDefinition? FindReplacement(MetricDefinition metric) =>
+        PeriodMetrics.Find(metric.Name) is { Period: Period.During or Period.Recovery } part
+            ? PeriodMetrics.In(part.Latency.Name, Period.Worst)
+            : null;
+
+    /// <summary>Whether two sets cannot be compared in a metric.</summary>
+    public static bool Dilute(MetricDefinition metric, SetOfRuns set, SetOfRuns other) =>
+        FindReplacement(metric) is not null && Differ(set, other);
+
+    public static bool Differ(SetOfRuns set, SetOfRuns other) => Differ(set.Disturbed, other.Disturbed);
+
+    /// <summary>Whether both sets have temporary disturbances, and those of one last longer.</summary>
+    public static bool Differ(DisturbedTime? time, DisturbedTime? otherTime)
+    {
+        if (time is not { } own || otherTime is not { } other) return false;
+        // A further fault may be harmless, so even a brief one would make its set look better.
+        double tolerance = own.Faults == other.Faults ? Tolerance : 0;
+        return Math.Max(own.Seconds, other.Seconds) > (1 + tolerance) * Math.Min(own.Seconds, other.Seconds);
+    }
+}
+
+/// <summary>For how long a set's typical run has a temporary disturbance, and how many faults it has.</summary>
+internal readonly record struct DisturbedTime(double Seconds, int Faults)
+{
+    /// <summary>Null without temporary disturbances.</summary>
+    public static DisturbedTime? Of(IEnumerable<Measurement> runs)
+    {
+        RunPeriods[] disturbed = [.. runs.Select(run => run.Periods).OfType<RunPeriods>().Where(run => run.HasDuring)];
+        if (Median.Of([.. disturbed.Select(run => run.DuringSeconds)], "s") is not { } typical) return null;
+        return new DisturbedTime(typical.Value,
+            disturbed.Max(run => run.Disturbances.Count(disturbance => disturbance.Kind is DisturbanceKind.Fault)));
+    }
+}

@@ -1,0 +1,79 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Counts the refused, lost, late and slow transactions of a whole run, by when they were submitted.</summary>
+internal sealed class TransactionHarm(TransactionAccount account)
+{
+    public static readonly MetricDefinition Slow = new("tx-slow", "transactions",
+        "Transactions that took over 30 s to seal, over the whole run and also in a planned pause. Unlike a quantile, "
+        + "it grows with the length of a harm, and no healthy time dilutes it. It leaves out refused and lost ones.",
+        Criterion.Absolute(Good.Lower, 10, MarginReasons.Chosen), Unfinished.UpToTheEnd, 0)
+    { IsOccasional = true, Label = "slow transactions", Needs = Requirement.Transactions };
+
+    private readonly TimedShares harmed = new(), refused = new(), failed = new(), unfinished = new();
+    private long decided, unsealed, sealedLate, slow;
+    private bool isStillSlow;
+
+    /// <summary>The longest time to seal in about the last 30 s in which any transaction was sealed.</summary>
+    private (SimTime At, SimDuration Took)? slowestRecent;
+
+    /// <summary>How much of a period was a planned pause; null for none.</summary>
+    public Func<SimTime, SimTime, SimDuration>? Excused { get; set; }
+
+    /// <summary>The share that was refused, lost or late; null if all are still in flight.</summary>
+    public double? UnsealedShare => decided == 0 ? null : unsealed / (double)decided;
+
+    /// <summary>The part of <see cref="UnsealedShare"/> that was sealed by the end of the run.</summary>
+    public double? LateShare => decided == 0 ? null : sealedLate / (double)decided;
+
+    /// <summary>The transactions behind each metric that is a share of them.</summary>
+    public IEnumerable<(MetricDefinition Metric, TimedShares Counts)> Shares =>
+        [(PipelineMetrics.Unsealed, unfinished), (PipelineMetrics.Refused, refused), (LossMetrics.Lost, failed)];
+
+    public LossWindow FindWorst(SimTime end) => LossWindows.FindWorst(harmed, end);
+
+    public void Sealed(TransactionId transaction, SimTime now)
+    {
+        if (account.Find(transaction)?.Seal is not { } took) return;
+        if (slowestRecent is not { } slowest || took >= slowest.Took || now - slowest.At > TransactionTimes.Horizon)
+            slowestRecent = (now, took);
+    }
+
+    /// <summary>Counts a record as it closes.</summary>
+    public void Count(TransactionRecord record, SimTime now)
+    {
+        Fate fate = account.FateAt(record, now);
+        SimDuration? sealedAfter = record.SealedAfter(now);
+        SimDuration took = sealedAfter ?? now - record.At;
+        bool hasFailed = fate is Fate.Refused or Fate.Lost;
+        bool isHarmed = hasFailed || IsLate(record.At, took, isSealed: sealedAfter is not null);
+        bool isSlow = !hasFailed && took > TransactionTimes.Horizon;
+
+        harmed.Count(record.At, isHarmed);
+        failed.Count(record.At, hasFailed);
+        refused.Count(record.At, record.Refusal is not null || fate is Fate.Refused);
+        unfinished.Count(record.At, took > (sealedAfter is null ? TransactionTimes.Horizon : TransactionTimes.Limit));
+        if (isHarmed || sealedAfter is not null) decided++;
+        if (isHarmed) unsealed++;
+        if (isHarmed && sealedAfter is not null) sealedLate++;
+        if (isSlow) slow++;
+        isStillSlow |= isSlow && sealedAfter is null;
+    }
+
+    /// <summary>The share of all transactions that were refused; null without any.</summary>
+    public double? RefusedShare(SimTime end) => refused.ShareIn(new SecondRange(0, SecondRange.SecondOf(end) + 1));
+
+    public Bounded CountSlow() => new(slow, isStillSlow ? Bound.AtLeast : Bound.None);
+
+    /// <remarks>The end of a run must not hide a stall. So a transaction that still waits is also late if it is 30 s
+    /// behind those that were sealed last.</remarks>
+    private bool IsLate(SimTime submitted, SimDuration took, bool isSealed)
+    {
+        SimDuration allowed = TransactionTimes.Limit;
+        if (!isSealed && slowestRecent is { Took: var usual })
+            allowed = SimDuration.Min(allowed, usual + TransactionTimes.Horizon);
+        return took > allowed && took - (Excused?.Invoke(submitted, submitted + took) ?? SimDuration.Zero) > allowed;
+    }
+}

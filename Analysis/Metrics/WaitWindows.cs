@@ -1,0 +1,109 @@
+using System.Runtime.InteropServices;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Keeps one kind of wait by the second in which it began, to find the window with the highest quantile.
+/// </summary>
+internal sealed class WaitWindows
+{
+    private const double PerSecond = 1000;
+
+    private readonly List<Waits> waits = [];
+    private bool hasOpen, hasEndless;
+
+    /// <summary>The second up to which waits were measured. Those of a run's last seconds are not.</summary>
+    public int Until { get; private set; }
+
+    /// <summary>Adds waits that began in one second, and whose lengths are spread evenly over a range.</summary>
+    /// <param name="count">For a transaction's wait, how it counts among the endless ones.</param>
+    public void Add(SimTime began, SimDuration shortest, SimDuration longest, bool isOpen, EndlessWaits count = default)
+    {
+        int second = SecondRange.SecondOf(began);
+        waits.Add(new Waits(second, Milliseconds(shortest), Milliseconds(longest), isOpen,
+            IsRefused: count.Refused > 0, IsLost: count.Lost > 0));
+        Until = Math.Max(Until, second + 1);
+        hasOpen |= isOpen;
+        hasEndless |= count.Refused + count.Lost > 0;
+    }
+
+    /// <summary>Adds the waits that begin evenly over some time, and end together.</summary>
+    public void AddEvenly(SimTime from, SimTime until, SimTime served, bool isOpen)
+    {
+        while (from < until)
+        {
+            SimTime next = SimTime.Min(until, SimTime.FromSeconds(SecondRange.SecondOf(from) + 1));
+            Add(from, served - next, served - from, isOpen);
+            from = next;
+        }
+    }
+
+    /// <summary>The highest quantile of any window, in seconds; null if no wait began in them.</summary>
+    /// <remarks>A window has a higher quantile than a value only if too many of its waits exceed that. So the search
+    /// moves to the window with the most such waits, and needs the distributions of only a few.</remarks>
+    public Bounded? FindHighest(double level, SecondRange[] windows)
+    {
+        Bounded? highest = null;
+        while (ShareBeyond(highest?.Value ?? 0).FindHighest(windows) is var (window, share) && share > 1 - level)
+        {
+            if (Distribution(window).Quantile(level) is not { } value || value.Value <= highest?.Value) break;
+            highest = value;
+        }
+
+        if (highest is not { } found || !hasOpen) return highest;
+        bool mayRise = ShareBeyond(found.Value, includesOpen: true).FindHighest(windows)?.Share > 1 - level + 1e-9;
+        return mayRise ? found with { Bound = Bound.AtLeast } : found;
+    }
+
+    /// <summary>The waits that are longer than some seconds, as a part of all.</summary>
+    public TimedShares ShareBeyond(double seconds, bool includesOpen = false)
+    {
+        TimedShares shares = new();
+        double limit = seconds * PerSecond;
+        foreach (ref readonly Waits some in CollectionsMarshal.AsSpan(waits))
+        {
+            double weight = some.Longest - some.Shortest;
+            shares.Add(some.Second, weight,
+                includesOpen && some.IsOpen ? weight : Math.Clamp(some.Longest - limit, 0, weight));
+        }
+
+        return shares;
+    }
+
+    /// <summary>The refused and lost transactions of the window that has the largest share of them.</summary>
+    public EndlessWaits CountEndless(SecondRange[] windows)
+    {
+        if (!hasEndless) return default;
+        TimedShares shares = new();
+        foreach (Waits wait in waits) shares.Add(wait.Second, 1, wait.IsRefused || wait.IsLost ? 1 : 0);
+        if (shares.FindHighest(windows) is not var (window, _)) return default;
+        List<Waits> inside = waits.FindAll(wait => wait.IsIn(window));
+        return new EndlessWaits(inside.Count, inside.Count(wait => wait.IsRefused), inside.Count(wait => wait.IsLost));
+    }
+
+    private static int Milliseconds(SimDuration time) =>
+        int.CreateSaturating(time.Nanoseconds / SimDuration.NanosecondsPerMillisecond);
+
+    private WaitingTimes Distribution(SecondRange window)
+    {
+        WaitingTimes times = new();
+        foreach (ref readonly Waits some in CollectionsMarshal.AsSpan(waits))
+        {
+            if (!some.IsIn(window)) continue;
+            var (shortest, longest) =
+                (SimDuration.FromMilliseconds(some.Shortest), SimDuration.FromMilliseconds(some.Longest));
+            if (some.IsOpen) times.AddOpen(shortest, longest);
+            else times.Add(shortest, longest);
+        }
+
+        return times;
+    }
+
+    /// <summary>A range of lengths in milliseconds, whose width is its weight.</summary>
+    private readonly record struct Waits(
+        int Second, int Shortest, int Longest, bool IsOpen, bool IsRefused, bool IsLost)
+    {
+        public bool IsIn(SecondRange window) => window.From <= Second && Second < window.Until;
+    }
+}
