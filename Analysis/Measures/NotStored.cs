@@ -56,6 +56,10 @@ public enum NotStored
     Causes,
 
     Periods,
+
+    /// <summary>The latencies and shares of a disturbed run's worst and last two minutes.</summary>
+    WorstPeriod,
+
     LatencyBudget,
 
     /// <summary>How many nodes each DKG left without a key.</summary>
@@ -84,7 +88,4 @@ public enum NotStored
 
     /// <summary>The two minutes in which the most transactions were refused, lost or late, or scripts failed.</summary>
     BriefLosses,
-
-    /// <summary>The latencies and shares of a disturbed run's worst and last two minutes.</summary>
-    WorstPeriod,
 }
