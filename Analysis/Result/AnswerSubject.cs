@@ -3,7 +3,7 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>What an answer is about. Its conclusion, key table, overview and report files all follow from this.
+/// <summary>What an answer is about. Its verdict, key table, overview and report files all follow from this.
 /// </summary>
 internal enum AnswerSubject : byte
 {
@@ -59,6 +59,23 @@ internal static class AnswerSubjects
         { Estimates.Count: 0 } => AnswerSubject.Scores,
         _ => AnswerSubject.Metrics,
     };
+
+    extension(ScenarioResult result)
+    {
+        /// <summary>Whether the file asks for a verdict. Without one, the outcomes are its Answer.</summary>
+        public bool AsksVerdict => result.JudgesMetrics || !LatencySubject.DescribesSets(result)
+            || result is { Scoreboard.Count: > 0 } or { RuleRollouts: not null } or { Subject: AnswerSubject.Impact };
+
+        /// <summary>Whether the file names what to judge its sets by: a metric, a limit, or a risk to estimate.
+        /// </summary>
+        public bool JudgesMetrics => result is not { HaltRisk: null, Downtime: null }
+            || (result.NamesMetric && result.Subject is not AnswerSubject.Liveness && !result.IsStory);
+
+        /// <summary>Whether it is one run of an upgrade, and asks only what happens in it.</summary>
+        public bool IsStory => result.Subject is not AnswerSubject.Impact
+            && (result.Subject.IsOfUpgrade() || result.Subject is AnswerSubject.Rollout)
+            && result is { Runs: 1, HaltRisk: null, RuleRollouts: null, Scoreboard.Count: 0, Limits.Count: 0 };
+    }
 
     /// <summary>Whether the answer tells what an upgrade does to the nodes, and not only how sets perform.</summary>
     public static bool IsOfUpgrade(this AnswerSubject subject) =>

@@ -2,41 +2,32 @@ using System.Text.Json.Serialization;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>A sentence's place in an answer. result.json has the names.</summary>
-internal enum ClaimRank : byte
+/// <summary>The sections of a summary, in their order. The first four are the Answer. result.json has the names.
+/// </summary>
+internal enum Section : byte
 {
-    /// <summary>A symptom of the only or leading set. It precedes the conclusion.</summary>
-    Symptom,
+    /// <summary>The answer to what the file asks.</summary>
+    Verdict,
 
-    Conclusion,
+    /// <summary>The values and drawbacks behind the verdict.</summary>
+    Evidence,
 
-    /// <summary>A condition without which the conclusion must not be quoted.</summary>
-    Qualifier,
+    /// <summary>What happened in the runs.</summary>
+    Outcomes,
 
-    Detail,
-
-    /// <summary>A detail that only the full summary has, as it concerns methods or repeats the key table.</summary>
-    Minor,
-
-    /// <summary>A note that limits the conclusion, which the short answer keeps.</summary>
-    Caveat,
-
-    /// <summary>A line that stands for the drawbacks in the short answer.</summary>
-    Outline,
-
-    Drawback,
-    Note,
+    /// <summary>Why it happened, and what the lines above must not be quoted without.</summary>
+    Reasons,
+    Assumptions,
+    Details,
+    Drawbacks,
+    Notes,
 }
 
 /// <summary>A claim of the answer as result.json has it.</summary>
-internal sealed record ResultClaim(Topic Topic, ClaimRank Rank, string Sentence)
+internal sealed record ResultClaim(Section Section, string Sentence)
 {
-    /// <summary>The sets that a conclusion speaks well of, or that have a symptom.</summary>
+    /// <summary>The sets that the verdict speaks well of. Only its first claim has them.</summary>
     public IReadOnlyList<string> Sets { get; init; } = [];
-
-    /// <summary>The code of a symptom's finding; null for other claims.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public string? Code { get; init; }
 
     /// <summary>The label of its row in Assumptions; null for other claims.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

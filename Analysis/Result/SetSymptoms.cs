@@ -28,6 +28,7 @@ internal static class SetSymptoms
             where rival.Scope with { Set = null } == symptom.Scope with { Set = null }
             where IsRival(result, rival.Scope.Set, symptom.Scope.Set)
             where !rival.Symptoms.Any(one => Rivals(one, symptom.Symptom) || Hides(one, symptom.Symptom))
+            where !StallsAlike(rival, symptom.Symptom)
             select rival.Scope.Set!;
 
         /// <summary>A set's symptoms that a rival lacks. With any, the set may lead, but is never called best.
@@ -78,6 +79,16 @@ internal static class SetSymptoms
     private static bool EndsStuck(Measurement run) => RunStalls.Of(run).Any(stall => stall.IsOpen && stall.IsOutage)
         || (run.Disruptions ?? []).Any(one =>
             one is { Of: StalledStage.Clients, During.Until: null } && one.Held.TotalSeconds >= RunStall.Minute);
+
+    /// <summary>A stall of 59 s is no symptom, but it does not show that one of 61 s can be avoided.</summary>
+    private static bool StallsAlike(ScopedRuns rival, SharedSymptom symptom)
+    {
+        const double AlmostAsLong = 0.8;
+        double least = AlmostAsLong * (symptom.Worst.Size?.Magnitude.Value ?? double.PositiveInfinity);
+        long runs = rival.Runs.Count(run => RunStalls.Told(run, isPlanned: false)
+            .Any(stall => stall.Kind == symptom.Kind && stall.Length.Seconds.Value >= least));
+        return 2 * runs * symptom.OfRuns > (long)symptom.Each.Count * rival.Runs.Count;
+    }
 
     private static bool Rivals(SharedSymptom one, SharedSymptom other) => one.Kind == other.Kind
         && 2L * one.Each.Count * other.OfRuns > (long)other.Each.Count * one.OfRuns

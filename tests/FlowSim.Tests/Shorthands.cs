@@ -19,16 +19,12 @@ internal static class Shorthands
                 .Select(finding => finding.Line)];
     }
 
-    extension(DivergenceAnswer)
+    extension(UpgradeEvidence)
     {
         public static Statement Of(DivergenceResult rates, bool isShort)
         {
-            Claims claims = DivergenceAnswer.Evidence(rates) with { Conclusion = DivergenceAnswer.Conclusion(rates) };
-            Diagnostic[] findings = FindingCatalogue.Of(Framed(rates), isShort);
-            return Composer.Of(Framed(rates), [claims], findings) with
-            {
-                Diagnostics = [.. findings.Where(finding => !finding.IsInAnswer)],
-            };
+            ScenarioResult result = Framed(rates) with { Runs = rates.Arms.Sum(arm => arm.Runs + arm.ForkedRuns) };
+            return ResultText.Of(result, isShort);
         }
     }
 
@@ -49,6 +45,11 @@ internal static class Shorthands
 
     extension(Statement statement)
     {
+        /// <summary>The verdict with its evidence, or else the outcomes.</summary>
+        public string Conclusion => string.Join(' ', statement.ListSentences(Section.Verdict) is []
+            ? statement.ListSentences(Section.Outcomes)
+            : statement.ListSentences(Section.Verdict, Section.Evidence));
+
         /// <summary>A line for each error and warning.</summary>
         public IReadOnlyList<string> Failures => [.. statement.Diagnostics
             .Where(finding => finding.Severity is not FindingSeverity.Note).Select(finding => finding.Line)];

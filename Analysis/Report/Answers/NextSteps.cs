@@ -7,8 +7,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The commands that follow an answer.</summary>
 internal static class NextSteps
 {
-    /// <param name="outcomes">Null if the scenario names a metric.</param>
-    public static IEnumerable<LabelledLine> Of(ScenarioResult result, Statement statement, OutcomeAnswer? outcomes)
+    public static IEnumerable<LabelledLine> Of(ScenarioResult result, Statement statement, Outcomes outcomes)
     {
         AnswerContext context = statement.Context;
         IEnumerable<ScenarioResult> levels =
@@ -17,7 +16,7 @@ internal static class NextSteps
                 : [];
 
         // Outcomes need the whole plan, but no period for a verdict.
-        bool hasVerdicts = outcomes is null or { ComparesMetrics: true };
+        bool hasVerdicts = result.AsksVerdict;
         bool isShort = hasVerdicts ? NeededDuration.PrecedesSeeds(result) : NeededDuration.CutsPlanShort(result);
         string? duration = isShort ? NeededDuration.Of(result) : null;
         if (duration is null && hasVerdicts && NeededDuration.AdviceOnTails(result) is { } advice)
@@ -26,11 +25,11 @@ internal static class NextSteps
         {
             yield return new LabelledLine("lengthen", $"write {duration} in the scenario");
         }
-        else if (outcomes is not null)
+        else if (!hasVerdicts)
         {
             if (result is { Samples: [_], IsDisturbed: false } && result.Premises.Any(one => one.Label is "faults"))
                 yield return new("compare", "move the fault into a condition, to see the runs without it");
-            if (outcomes.Differing is { } metric)
+            if (new OutcomeComparison(outcomes).DifferingMetric is { } metric)
                 yield return new("verdict", $"write 'decides: [{metric}]' in the scenario");
         }
         else if (levels.Append(result).Select(Forecast).MaxBy(one => one?.Seeds ?? (one is null ? -1 : 0)) is { } open)
@@ -79,7 +78,16 @@ internal static class NextSteps
         result is { HasDefaultMetric: false, Kind: StudyKind.Comparison or StudyKind.Divergence }
             and not { Arms: [{ Factors.Count: > 0 }, ..] }
             and { Subject: AnswerSubject.Metrics or AnswerSubject.Risk or AnswerSubject.Impact }
-        && !(result.Arms.Count > 0 && new ArmText(result).IsBeyondSeeds);
+        && !(result.Subject.IsOfUpgrade() && IsBeyondSeeds(result, result.Decision!));
+
+    /// <summary>Whether no set leads, and halts or the design of an upgrade keep more seeds from changing that.
+    /// </summary>
+    private static bool IsBeyondSeeds(ScenarioResult result, Decision decision)
+    {
+        if (decision.Winners is not [] || new Readout(result, decision).HasVerdict) return false;
+        bool needsSeeds = new Readout(result, decision).NeedsSeeds || result.BestInFlowGo?.SeedsNeeded is not null;
+        return NoVerdict.Find(result, decision).IsCensored || !needsSeeds;
+    }
 
     private static string WhyNoSeeds(Contrast told)
     {

@@ -76,7 +76,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
 
     private KeyCell? CellOf(EstimateKey key)
     {
-        if (!result.Subject.IsOfUpgrade() || PrintedRates.ArmOf(result, key.Set, key.Condition) is not { } arm)
+        if (PrintedRates.ArmOf(result, key.Set, key.Condition) is not { } arm)
             return cells.Of(key.Metric, key.Set, key.Condition);
         if (BlockTitle.CountsOtherNodes(result, key.Metric))
         {

@@ -48,8 +48,7 @@ internal static class BlockTitle
 
     /// <summary>Whether the diverged nodes are those of the main role, because that is not execution.</summary>
     public static bool CountsOtherNodes(ScenarioResult result, string metric) =>
-        ShownMetrics.IsOfNodes(metric) && result.Subject.IsOfUpgrade()
-        && result.Divergence!.MainRole is not Role.Execution;
+        ShownMetrics.IsOfNodes(metric) && result.Divergence is { MainRole: not Role.Execution };
 
     private static string Where(ScenarioResult result, string metric, string condition)
     {

@@ -124,7 +124,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     private string StatisticOf(string metric, bool isMedian)
     {
         if (metric == ScheduleDrift.Drift.Name) return "state";
-        if (result.Subject.IsOfUpgrade() && Tally.Of(metric) is not null) return "count";
+        if (result.Divergence is not null && Tally.Of(metric) is not null) return "count";
         if (BlockTitle.CountsOtherNodes(result, metric)) return "count";
         if (result.Seeds == 1) return "value";
         if (isMedian) return "median";
@@ -180,7 +180,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     /// <summary>The note under Results; null for none.</summary>
     private static string? OnSlowness(ScenarioResult result)
     {
-        if (result.Causes is [] || AnswerForm.TellsSlowness(result)) return null;
+        if (result.Causes is [] || ShownMetrics.AreLoweredBySlowness(result)) return null;
         return ShownMetrics.Asked(result).Any(SlowerNetworks.CanLower) ? NetworkText.SlowerIsNoGain : null;
     }
 }

@@ -48,9 +48,6 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     /// </summary>
     public Figure? Size { get; init; }
 
-    /// <summary>The longest stall of its runs, in an outcome on stalls.</summary>
-    public RunStall? Longest { get; init; }
-
     /// <summary>The affected runs, which <see cref="AffectedRuns"/> fills in.</summary>
     public IReadOnlyList<Measurement> Runs { get; init; } = [];
 

@@ -43,16 +43,19 @@ internal static class OverloadFindings
         return Prose.Join(" ", sentences);
     }
 
-    /// <summary>Null if only a growing latency shows some overload.</summary>
+    /// <summary>Names the stages; null if only a growing latency shows some overload.</summary>
+    public static string? Name(Occurrence[] some) =>
+        some.Any(found => found.Overload is null) ? null : OverloadText.Clause(some.Select(found => found.Overload!));
+
+    /// <summary>The same with the capacity.</summary>
     public static Prose? Overloaded(Occurrence[] some)
     {
-        if (some.Any(one => one.Overload is null)) return null;
+        if (Name(some) is not { } stages) return null;
         if (some.MaxBy(one => one.Overload!.Load)!.Overload is { Stage: LoadedStage.Gossip } gossip
             && some.All(one => one.Overload!.Stage is LoadedStage.Gossip))
             return Prose.Say($"{OverloadText.Clause([gossip])} ({OverloadText.Rates(gossip)})");
         Prose[] capacities = [.. some.Select(one => (Prose)OverloadText.Capacity(one.Overload!)).Distinct()];
-        return OverloadText.Clause(some.Select(one => one.Overload!))
-            + (capacities is [var only] ? Prose.Say($" (capacity {only})") : "");
+        return stages + (capacities is [var only] ? Prose.Say($" (capacity {only})") : "");
     }
 
     private static Occurrence OfStage(ScopedRuns sample, Dictionary<RunKey, Overload> byRun)

@@ -7,17 +7,19 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Says in a clause what some occurrences of a finding have in common, with the largest size.</summary>
 internal static class ProblemLabels
 {
-    public static Prose Describe(ScenarioResult result, Diagnostic finding, Occurrence[] some)
+    public static Prose Describe(Diagnostic finding, Occurrence[] some)
     {
         FindingRule rule = finding.Rule;
         if (rule.Clause?.Invoke(some) is { } sized) return MetricFormatter.Capitalized(sized);
         string label = some.Select(rule.KindOf).Distinct().ToArray() is [{ } only] ? only : rule.Label!;
 
-        // With several sets or conditions, the details have each one's size.
-        bool hasDetail = some is [{ Detail: not null, Label: null, IsTrendOnly: false }]
-            && (rule.HasDetail ?? result.Samples.Count == 1) && finding.Severity is not FindingSeverity.Error;
-        return label + rule.Qualifier?.Invoke(some) + (hasDetail ? Say($" ({some[0].Detail})") : "");
+        return label + rule.Qualifier?.Invoke(some);
     }
+
+    /// <summary>The same without any value.</summary>
+    public static string Name(Diagnostic finding, Occurrence[] some) =>
+        finding.Rule.Clause is null || finding.Rule.Rank is OutcomeRank.Halt ? Describe(finding, some).Text
+            : MetricFormatter.Capitalized(finding.Rule.Name?.Invoke(some) ?? finding.Rule.Label!);
 
     public static bool IsOfOneRun(ScenarioResult result) =>
         result is { Runs: 1, Samples.Count: <= 1, Conditions.Count: 1 };

@@ -33,22 +33,18 @@ internal static class ProblemRows
         IGrouping<string?, Occurrence>[] kinds = [.. finding.Occurrences.GroupBy(finding.Rule.KindOf)];
         IEnumerable<ProblemRow> parts = [.. kinds.Select(kind => Row([.. kind]))];
 
-        // If every affected run has every kind, the finding's label names them all.
-        if (parts.All(part => part.Counts.Values.Sum(one => one.Runs) == whole.Counts.Values.Sum(one => one.Runs))
-            && (kinds.Length == 1 || finding.Rule.Rank is OutcomeRank.Stall)) parts = [];
+        // Kinds that differ only in their values have one label.
+        if (parts.DistinctBy(part => part.Label).Count() == 1) parts = [];
 
         // A consequence has the cause of another row.
         if (finding.Rule.ListsCauses && !finding.Occurrences.Any(one => one.IsConsequence))
             parts = parts.Concat(Causes(result, whole));
         string label = finding.IsLate ? LateFindings.Label(whole.Label) : whole.Label;
-        if (finding.Rule.Size is not null) label += finding.Rule.Reason!([.. finding.Occurrences]);
-        if (ProblemLabels.IsOfOneRun(result) && !AnswerForm.IsStory(result))
-            label += ProblemLabels.Onset(finding.Rule, [.. finding.Occurrences]).Text;
         return parts.Select(part => part with { IsPart = true })
             .Prepend(whole with { Label = finding.Code is "" ? label : $"{label} [{finding.Code}]" });
 
         ProblemRow Row(Occurrence[] some) =>
-            new(finding, ProblemLabels.Describe(result, finding, some).Text, Counts(result, some));
+            new(finding, ProblemLabels.Name(finding, some), Counts(result, some));
     }
 
     public static Dictionary<FindingScope, RunCount> Counts(ScenarioResult result, IEnumerable<Occurrence> all) =>

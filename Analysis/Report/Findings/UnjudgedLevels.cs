@@ -5,8 +5,7 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Says what the levels of an environment without a problem do show. One that the runs cannot judge is no
-/// pass.</summary>
+/// <summary>Names the levels of an environment that the runs cannot judge, which are no pass.</summary>
 internal sealed class UnjudgedLevels(ScenarioResult result)
 {
     /// <summary>Enough to judge the schedule after a warm-up.</summary>
@@ -32,31 +31,12 @@ internal sealed class UnjudgedLevels(ScenarioResult result)
         .SelectMany(one => new[] { 2 * one.Run.Periods?.End.TotalSeconds, AmpleViews * one.Run[ViewTimes.Mean.Name] })
         .Max();
 
-    /// <summary>Null if some level has a problem, and all milder ones could be judged.</summary>
+    /// <summary>Null if all levels before the first problem could be judged.</summary>
     public string? Text()
     {
         string[] levels = [.. Unjudged.Select(one => one.Level.Shown.Text).Distinct()];
-        if (levels is not [])
-        {
-            return (Troubled.Count > 0 ? "Problems may begin earlier" : "It is unknown whether a level has a problem")
-                + $": the runs are too short to judge the epoch schedule at {Capped(levels, "and")}.";
-        }
-
-        bool isOpen = result.Limits.Any(one => one.State is LimitState.Unconfirmed);
-        if (Troubled.Count > 0 || isOpen || AnswerForm.IsOfOutcomes(result)) return null;
-        return $"No level had a problem {InSimulatedTime()}.";
-    }
-
-    /// <summary>For instance <c>in 10 runs of 6 min</c>. Longer runs may show problems that these do not.</summary>
-    private string InSimulatedTime()
-    {
-        string runs = $"in {Count(result.Seeds, "run")}";
-        if (result is { Arms.Count: > 0, Divergence: { } rates })
-            return $"{runs} observed for {PeriodText.Length(rates)}";
-        double[] seconds = [.. result.Samples.SelectMany(sample => sample.Runs)
-            .Select(run => run.Periods?.End.TotalSeconds).OfType<double>()];
-        if (seconds is []) return runs;
-        Figure shortest = Figure.Duration(seconds.Min()), longest = Figure.Duration(seconds.Max());
-        return shortest.Words.Equals(longest.Words) ? $"{runs} of {shortest}" : $"{runs} of {shortest} to {longest}";
+        if (levels is []) return null;
+        return (Troubled.Count > 0 ? "Problems may begin earlier" : "It is unknown whether a level has a problem")
+            + $": the runs are too short to judge the epoch schedule at {Capped(levels, "and")}.";
     }
 }

@@ -11,28 +11,35 @@ internal sealed class LevelNames(ScenarioResult result)
     public string Key => result.Sweep?.Key ?? SweepLabels.Axis(lines[0].Points[0].Level);
 
     /// <summary>A set's level, if that alone tells it from the others; otherwise null.</summary>
-    public FactorLevel? LevelOf(string set) => lines is [var only] && CurveLine.NumericFactor(result) is not null
+    public FactorLevel? LevelOf(string set) => lines is [var only]
+        && (result.Curve is not null || CurveLine.NumericFactor(result) is not null)
         ? only.Points.FirstOrDefault(point => point.Set == set).Level
+        : null;
+
+    /// <summary>A set of a sweep of the environment by its levels, such as <c>offline nodes 3 + outage length 30s</c>.
+    /// Null for other sets, whose names users choose among.</summary>
+    public string? NameCell(string set) => result is { Curve: not null, AsksVerdict: false }
+        ? CurveLine.NameOf(result, set, _ => true).Replace(ArmLabels.NotInFlowGo, "")
         : null;
 
     /// <summary>For instance <c> from 10% up to 30% with hcu</c>. Null if a set is on no line, or the lines differ too
     /// much for one sentence.</summary>
-    public string? Where(IReadOnlyCollection<string> sets, bool namesKey, bool denies)
+    public string? Where(IReadOnlyCollection<string> sets, bool namesKey)
     {
         if (sets.Except(lines.SelectMany(line => line.Points, (_, point) => point.Set)).Any()) return null;
         IGrouping<string, CurveLine>[] alike = [.. lines
             .Where(line => line.Points.Any(point => sets.Contains(point.Set)))
             .GroupBy(line => SweepLabels.Ranges(Marked(line)))];
         if (alike.Length > Strings.MostNamedSets || lines.Any(line => line.Points.Count == 1)) return null;
-        string all = denies ? " at any level" : " at every level";
-        return string.Join(denies ? ", or" : ", and", alike.Select((same, i) => Phrase([.. same], namesKey && i == 0)));
+        const string All = " at every level";
+        return string.Join(", and", alike.Select((same, i) => Phrase([.. same], namesKey && i == 0)));
 
         string Phrase(CurveLine[] same, bool hasKey)
         {
             string with = same.Length == lines.Length ? "" : $" with {CurveLine.Names(same)}";
             if (!IsWhole(same[0])) return $" {SweepLabels.Ranges(Marked(same[0]), hasKey ? WithKey : null)}{with}";
-            if (hasKey) return $"{all} of {Key}{with}";
-            return with is "" ? all : with;
+            if (hasKey) return $"{All} of {Key}{with}";
+            return with is "" ? All : with;
         }
 
         bool IsWhole(CurveLine line) => line.Points.All(point => sets.Contains(point.Set));

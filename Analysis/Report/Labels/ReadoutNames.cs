@@ -20,11 +20,16 @@ internal sealed class ReadoutNames(ScenarioResult result, bool isMarked = true)
 
     public string Sets(IEnumerable<string> sets) => OverrideText.Named(result.Sets.Intersect(sets).Union(sets), Set);
 
+    /// <summary>Every one of some neighbouring sets. The levels of a sweep are named by their ends.</summary>
+    public string Span(string[] sets) => sets is [var first, _, .., var last] && Levels.LevelOf(first) is not null
+        && result.Sets.SkipWhile(set => set != first).Take(sets.Length).SequenceEqual(sets)
+            ? $"{Set(first)} to {Set(last)}"
+            : Strings.Capped(sets.Select(Set), "and");
+
     /// <summary>Where something happened, after a space: with which sets, or at which levels of a sweep.</summary>
-    /// <param name="denies">Whether it follows a negation.</param>
-    public string With(string[] sets, bool denies)
+    public string With(string[] sets)
     {
-        if (Levels.Where(sets, LacksKey, denies) is not { } levels)
+        if (Levels.Where(sets, LacksKey) is not { } levels)
             return sets.Length == result.Sets.Count ? " with every set" : $" with {Sets(sets)}";
         LacksKey = false;
         // The name of a line has its mark, but a phrase on all lines names none.
@@ -47,7 +52,7 @@ internal sealed class ReadoutNames(ScenarioResult result, bool isMarked = true)
 
     private string Name(string set)
     {
-        if (Levels.LevelOf(set) is not { } level) return SweepLabels.InFull(result, set);
+        if (Levels.LevelOf(set) is not { } level) return Levels.NameCell(set) ?? SweepLabels.InFull(result, set);
         if (!LacksKey) return SweepLabels.Brief(level);
         LacksKey = false;
         return Levels.WithKey(level);

@@ -6,17 +6,17 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>The table "What happened": a row for each outcome and warning, and a column for each set and condition.
 /// </summary>
-/// <param name="hasWaits">Whether the scenario names no metric.</param>
-internal sealed class OutcomeTable(Outcomes outcomes, bool hasWaits)
+internal sealed class OutcomeTable(Outcomes outcomes)
 {
     public const string Name = "What happened";
 
     /// <summary>With more columns, those without an outcome are left out. If that is not enough, each set shows its
     /// worst condition, or else rows and columns swap.</summary>
-    private const int MostColumns = 8;
+    public const int MostColumns = 8;
 
     private readonly ScenarioResult result = outcomes.Result;
-    private readonly OutcomeRow[] rows = new OutcomeRows(outcomes).All(hasWaits);
+    private readonly OutcomeRow[] rows = new OutcomeRows(outcomes).All();
+    private readonly BlockSets levels = new(outcomes.Result);
 
     private FindingScope[] Scopes => field ??= ShownScopes();
 
@@ -31,7 +31,9 @@ internal sealed class OutcomeTable(Outcomes outcomes, bool hasWaits)
     public KeyTable? Table()
     {
         string[] sentences = [.. outcomes.All.Where(one => !one.CountsRuns && one.Code.Length > 0)
-            .Select(one => $"{one.Text} [{one.Code}]")];
+            .Select(one => $"{one.Text} [{one.Code}]")
+            .Concat(outcomes.All.Where(one => one.CountsRuns && !OutcomeRows.HasRow(one))
+                .Select(one => $"{one.Rule.Label} for a minute or more, which is a symptom. [{one.Code}]"))];
         if (rows.Length + sentences.Length + result.Samples.Count == 0) return null;
         KeyTable table = Cells() with { Title = Name, Sentences = sentences, Notes = [.. Notes().Distinct()] };
         bool isHealthy = rows is [] && result.Runs > 0 && outcomes.All.All(one => one.Severity is FindingSeverity.Note);
@@ -42,10 +44,7 @@ internal sealed class OutcomeTable(Outcomes outcomes, bool hasWaits)
     private FindingScope[] ShownScopes()
     {
         FindingScope[] affected = [.. rows.SelectMany(row => row.Cells.Keys).Distinct()];
-        // A sweep's levels keep their order, whichever is the baseline.
-        string[] swept = [.. result.Levels.Select(level => level.Set).Intersect(result.Sets)];
-        IEnumerable<string> sets = result.Sets.Except(swept).Concat(swept);
-        FindingScope[] all = [.. sets.SelectMany(result.SamplesOf).Select(one => one.Scope).Union(affected)];
+        FindingScope[] all = [.. outcomes.Scopes.Union(affected)];
         return all.Length <= MostColumns ? all : [.. all.Intersect(affected)];
     }
 
@@ -53,11 +52,11 @@ internal sealed class OutcomeTable(Outcomes outcomes, bool hasWaits)
     {
         KeyRow[] labels = [.. rows.Select(row => new KeyRow(row.Label) { IsPart = row.IsPart })];
 
-        // The rows of a single run need no counts.
-        if (rows.SelectMany(row => row.Cells.Values).All(one => one.Cell.Text is "")) return new("", labels, [], []);
+        if (rows is []) return new("", [], [], []);
         string caption = result.Samples.Select(sample => sample.Runs.Count).Distinct().ToArray() is [var size]
             ? Count(size, "run") + (result.Sets.Count > 1 ? " per set" : "")
             : "by set";
+        if (result.Curve is not null) caption += levels.Axis;
         if (ShowsWorstConditions)
         {
             return new KeyTable($"{caption}, under the set's worst condition for each outcome", labels,
@@ -83,7 +82,8 @@ internal sealed class OutcomeTable(Outcomes outcomes, bool hasWaits)
 
     /// <summary>Sets with several factors are grouped by the first, which keeps their labels short.</summary>
     private KeyRow RowOf(KeyColumn column, FindingScope scope) =>
-        column.Group is "" && result.Sets.Count > 1 && SweepLabels.PartsOf(result, scope.Set!) is { Length: > 2 } parts
+        column.Group is "" && result is { Sets.Count: > 1, Curve: null }
+        && SweepLabels.PartsOf(result, scope.Set!) is { Length: > 2 } parts
             ? new KeyRow($"+{string.Join('+', parts[1..])}") { Group = parts[0] }
             : new KeyRow(column.Heading) { Group = column.Group };
 
@@ -101,7 +101,8 @@ internal sealed class OutcomeTable(Outcomes outcomes, bool hasWaits)
         return new KeyColumn(heading, cells);
     }
 
-    private string NameOf(string? set) => result.Sets.Count == 1 ? "" : SweepLabels.InFull(result, set!);
+    private string NameOf(string? set) => result.Sets.Count == 1 ? ""
+        : result.Curve is null ? SweepLabels.InFull(result, set!) : levels.Name(set!);
 
     private bool IsUntested(FindingScope scope) => result.IsCancelled(scope.Set!, scope.Condition ?? "");
 
@@ -117,6 +118,8 @@ internal sealed class OutcomeTable(Outcomes outcomes, bool hasWaits)
 
     private IEnumerable<string> Notes()
     {
+        if (result.Seeds > 1 && !result.AsksVerdict) yield return MeasureRows.Note;
+        else if (result.Seeds > 1 && new MeasureRows(result).List().Any()) yield return MeasureRows.ShortNote;
         if (Unaffected() is { } others) yield return others;
         if (!AreStored) yield return $"The signs of some problems are {SymptomText.NotStored} in these runs.";
         if (rows.Any(row => row.IsLowerBound))

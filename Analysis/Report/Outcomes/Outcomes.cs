@@ -21,6 +21,14 @@ internal sealed class Outcomes
     /// <summary>The result with the sets that the outcomes count, such as the mechanisms of orderings.</summary>
     public ScenarioResult Result { get; }
 
+    /// <summary>The sets and conditions in the file's order, whichever is the baseline.</summary>
+    public FindingScope[] Scopes => field ??=
+    [
+        .. Result.Sets.Except(Swept).Concat(Swept).SelectMany(Result.SamplesOf).Select(sample => sample.Scope),
+    ];
+
+    private IEnumerable<string> Swept => Result.Levels.Select(level => level.Set).Intersect(Result.Sets);
+
     /// <summary>Errors, then outcomes from the gravest, and then the other findings.</summary>
     public IReadOnlyList<Diagnostic> All { get; }
 
@@ -33,18 +41,6 @@ internal sealed class Outcomes
            where own.Length > 0
            select outcome with { Occurrences = own },
     ];
-
-    /// <summary>The gravest outcome that some set lacks, or has at another size; null if the sets fared alike.
-    /// </summary>
-    public Diagnostic? FirstDifference => Told.FirstOrDefault(outcome => outcome.Occurrences
-        .GroupBy(one => Result.AsSampled(one.Scope).Condition).Any(sets =>
-            sets.DistinctBy(one => one.Scope.Set).Count() < Result.Sets.Count || DiffersInSize(outcome.Rule, sets)));
-
-    /// <summary>Groups occurrences whose sizes are about equal, the largest first. Those without one stay together.
-    /// </summary>
-    public static List<List<Occurrence>> BySize(IEnumerable<Occurrence> all) => Grouped(
-        all.OrderByDescending(one => one.Size?.Value),
-        (top, one) => top.Size?.Value > HarmFindings.SizeFactor * one.Size?.Value);
 
     /// <summary>Splits a sorted list wherever an item differs from the first of its group.</summary>
     public static List<List<T>> Grouped<T>(IEnumerable<T> sorted, Func<T, T, bool> differ)
@@ -59,16 +55,19 @@ internal sealed class Outcomes
         return groups;
     }
 
-    /// <summary>The sets and conditions that are known to have none of some outcomes.</summary>
-    public ScopedRuns[] Spared(IReadOnlyCollection<FindingRule> rules)
+    /// <summary>Whether a set and condition is known to have none of some outcomes.</summary>
+    public bool IsSpared(ScopedRuns sample, IReadOnlyCollection<FindingRule> rules)
     {
         // A halt or an error ends the observation, and so hides whatever might have followed.
-        HashSet<FindingScope> affected = [.. All
-            .Where(one => rules.Contains(one.Rule) || one.Rule.Rank <= OutcomeRank.Halt)
-            .SelectMany(outcome => outcome.Occurrences, (_, one) => Result.AsSampled(one.Scope))];
-        return [.. Result.Samples.Where(sample =>
-            !affected.Contains(sample.Scope) && rules.All(rule => sample.Runs.All(run => Denies(run, rule))))];
+        bool isAffected = All.Where(outcome => rules.Contains(outcome.Rule) || outcome.Rule.Rank <= OutcomeRank.Halt)
+            .SelectMany(outcome => outcome.Occurrences).Any(found => Result.AsSampled(found.Scope) == sample.Scope);
+        return !isAffected && rules.All(rule => sample.Runs.All(run => Denies(run, rule)));
     }
+
+    /// <summary>The rates of a set and condition. A grid's sets are called by the names of their arms.</summary>
+    public static DivergenceArm? FindArm(ScenarioResult result, FindingScope scope) =>
+        PrintedRates.ArmOf(result, scope.Set!, scope.Condition ?? result.Conditions[0])
+        ?? result.Divergence?.Arms.FirstOrDefault(arm => arm.Name == scope.Set);
 
     /// <summary>The outcomes that some run came close to, and that none had.</summary>
     public IEnumerable<FindingRule> Escalations() =>
@@ -76,11 +75,6 @@ internal sealed class Outcomes
         where rule.IsAtStake is { } isAtStake && Result.Samples.Any(sample => sample.Runs.Any(isAtStake))
         where All.All(one => one.Rule != rule) && Result.Samples.All(sample => sample.Runs.All(rule.CanShow))
         select rule;
-
-    /// <summary>Counts of lost transactions vary much more by chance than lengths do.</summary>
-    private static bool DiffersInSize(FindingRule rule, IEnumerable<Occurrence> sets) => rule.Rank is OutcomeRank.Losses
-        ? sets.Max(one => one.Size?.Value) > 2 * sets.Min(one => one.Size?.Value)
-        : BySize(sets).Count > 1;
 
     /// <summary>A run's story may tell a symptom that its set does not count, because other runs make up for it.
     /// </summary>

@@ -21,7 +21,7 @@ internal static class DifferenceChart
     {
         Contrast[] all = [.. result.Estimates.Where(one => one.Metric == metric)
             .Select(one => one.VersusBaseline).OfType<Contrast>()
-            .Select(one => result.Subject.IsOfUpgrade() ? ExposureFigures.Shown(result, one) : one)];
+            .Select(one => ExposureFigures.Shown(result, one))];
         if (all.Select(one => one.Difference).MaxBy(one => one?.Level ?? (one is null ? -1 : 0)) is not { } sample)
             yield break;
         MetricFormatter names = new(result.Labelled(all[0].Metric), []);

@@ -15,9 +15,9 @@ internal static class MainPicture
     /// <param name="overview">The study's leading charts.</param>
     public static Panel? Choose(ScenarioResult result, Overview overview, RecordedRuns runs)
     {
-        if (AnswerForm.IsStory(result) && RunPicture.Draw(runs.Worst()) is { } run) return run;
+        if (result.IsStory && RunPicture.Draw(runs.Worst()) is { } run) return run;
         if (overview.OfSweep is { } curve) return curve;
-        if (AnswerForm.IsOfOutcomes(result) && OfFirstOutcome(result, runs) is { } outcome) return outcome;
+        if (!result.AsksVerdict && OfFirstOutcome(result, runs) is { } outcome) return outcome;
         if (result.Limitations is { } orderings) return DivergencePicture.Draw(result.Scenario, orderings);
         if (ReadoutLeads.IsAboutDivergence(result) && DivergencePicture.Draw(result, runs) is { } seeds) return seeds;
         if (overview.Charts.OfType<TimeCharts>().FirstOrDefault(chart => chart.Name is SchedulePicture.Tab) is { } both)
@@ -38,10 +38,9 @@ internal static class MainPicture
 
         // A halt has no wait to draw, and the other charts mark it.
         if (outcomes.Told is [{ Rule.Rank: OutcomeRank.Halt }, ..]) return null;
-        if (outcomes.Told is [] && new OutcomeAnswer(outcomes).ComparesMetrics && result.Divergence is null)
-            return null;
-        if (!result.IsDisturbed || WaitQuantile.Find(result) is not [_, var tail]) return null;
-        return ChangeChart.Of(result, tail.Latency.Name);
+        bool isHarmless = !new HarmFacts(outcomes).List().Any();
+        if (isHarmless && result is { Sets.Count: > 1, Divergence: null }) return null;
+        return result.IsDisturbed && new ClientWaits(result).Tail is { } tail ? ChangeChart.Of(result, tail.Name) : null;
     }
 
     /// <summary>One set has nothing to compare its latency with, so its stages say more than its value.</summary>

@@ -14,7 +14,7 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
     /// <summary>The most runs drawn as dots; more would hide the estimate.</summary>
     private const int MostDots = 200;
 
-    private readonly string metric = result.Subject.IsOfUpgrade() ? ExposureFigures.Shown(result, asked) : asked;
+    private readonly string metric = ExposureFigures.Shown(result, asked);
 
     private readonly double? step = asked != result.RankingMetrics.FirstOrDefault() ? null
         : ResultTables.SmallestGap(result.Estimates.Where(one => one.Metric == asked));

@@ -49,7 +49,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     [
         .. ((string?[])
         [
-            .. LoadText.Leads(result) ? LoadObserver.Shown : [],
+            .. LoadText.IsAsked(result) ? LoadObserver.Shown : [],
             result.Sets.Count > 1 ? Basis.Select(one => result.RankedAs(one.Metric)).FirstOrDefault()
                 : result is { RankingMetrics.Count: 0, Expectations: [var expected, ..] } ? expected.Metric
                 : SingleSetText.MainOf(result)?.Metric,

@@ -23,7 +23,7 @@ internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawba
         string name = own[0].Set + (result.IsInFlowGo(first.Set) ? "" : ArmLabels.NotInFlowGo)
             + (SetBadge.Of(result, first.Set) is { Problems: not "" } badge ? $" ({badge.Text})" : "");
         Drawback[] drawbacks = [.. Drawback.Of(judged.Worlds, first.Set, first.Reference)
-            .Where(one => ArmText.IsTold(one)
+            .Where(one => DrawbackText.IsTold(one)
                 && one.Kind is DrawbackKind.Worse or DrawbackKind.RareHarm or DrawbackKind.MoreBlocks)
             .Select(one => one with { Contrast = labels.Of(one.Contrast) })];
         Prose? against = new DrawbackSummary(labelled).Lists(drawbacks);

@@ -1,6 +1,8 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
+using static FlowSim.Analysis.Report.MetricFormatter;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Page;
@@ -26,53 +28,39 @@ internal static class SweepPicture
         return OfOutcomes(result, ofMetric) ?? ofMetric;
     }
 
+    /// <summary>The facts that the Answer opens with. If nothing differs, the flat curve of the wait shows that.
+    /// </summary>
     private static Curves? OfOutcomes(ScenarioResult result, Curves? ofMetric)
     {
-        if (CurveLine.NumericFactor(result) is null || !AnswerForm.IsOfOutcomes(result)) return null;
-        Outcomes outcomes = new(result, FindingCatalogue.Of(result, isShort: true));
-        if (LeadingOutcome.Find(outcomes) is { } common) return OfOutcome(result, common, ofMetric);
-        if (LeadingOutcome.Times(result) is var (called, times)) return OfTimes(result, called, times);
-        if (LeadingOutcome.FindRare(outcomes) is { } rare) return OfOutcome(result, rare, ofMetric);
-        if (new OutcomeAnswer(outcomes).Differing is { } metric) return SweepCurves.Of(result, null, [metric])[0];
-        // Nothing differs, which the flat curve of the wait shows.
-        return WaitQuantile.Find(result) is [.., var tail]
-            ? OfTimes(result, tail.Latency.Called, [.. tail.Each.Select(wait => wait.Worst)])
-            : null;
+        if (CurveLine.NumericFactor(result) is null || result.AsksVerdict) return null;
+        OutcomeComparison comparison = new(new Outcomes(result, FindingCatalogue.Of(result, isShort: true)));
+        Fact[]? facts = comparison.Leading is [_, ..] leading ? leading
+            : Array.Find(comparison.Common, alike => alike[0] is { Rank: null, Size: not null });
+        if (facts is not [var first, ..]) return null;
+        if (first.Finding?.Rule.Tally == Tally.DivergedRuns && ofMetric is not null) return ofMetric;
+        if (first.Finding is not null || first.Size is null) return DrawRuns(result, facts);
+        bool isOfStalls = first.Rank is OutcomeRank.Stall;
+        string title = isOfStalls ? "Longest stall or pause over 10 s, in the worst run" : Capitalized(first.Topic);
+        double scale = first.Size.Notation.Unit is "%" ? 100 : 1;
+        string axis = isOfStalls ? "stall or pause (s)" : scale > 1 ? "%" : "s";
+        return SweepCurves.Of(result, title, axis, sample =>
+            facts.Where(fact => fact.Scope == sample.Scope).MaxBy(fact => fact.Size!.Value)?.Size is { } size
+                ? Sized(size) with { Value = scale * size.Value }
+                : isOfStalls && IsKnown(sample, StageStalls.CanShow) ? new Mark(0, 0, SymptomText.None) : null);
     }
 
-    private static Curves? OfOutcome(ScenarioResult result, LeadingOutcome outcome, Curves? ofMetric)
-    {
-        FindingRule rule = outcome.Kinds[0].Rule;
-        if (outcome.DiffersInSize && rule.Tally == Tally.DivergedRuns) return ofMetric;
-        if (rule.Size is not { } size)
+    private static Curves? DrawRuns(ScenarioResult result, Fact[] facts) =>
+        SweepCurves.Of(result, $"{Capitalized(facts[0].Topic)}, share of runs", "runs (%)", sample =>
         {
-            return SweepCurves.Of(result, $"{rule.Label}, share of runs", "runs (%)", sample =>
-            {
-                RunCount count =
-                    outcome.Levels.GetValueOrDefault(sample.Scope)?.Count ?? new(0, sample.Runs.Count, null);
-                return MarkOf(sample, 100 * count.Share, Invariant($"{count.Runs} of {count.OfRuns} runs"));
-            });
-        }
+            RunCount? count = Array.Find(facts, fact => fact.Scope == sample.Scope)?.Count;
+            if (count is null && !IsKnown(sample, run => facts[0].Finding?.Rule.CanShow(run) is true)) return null;
+            count ??= new(0, sample.Runs.Count, null);
+            return new Mark(0, 100 * count.Share, Invariant($"{count.Runs} of {count.OfRuns} runs"));
+        });
 
-        bool isOfStalls = size.Row is null;
-        string title = isOfStalls ? "Longest stall or pause over 10 s, in the worst run" : rule.Label!;
-        return SweepCurves.Of(result, title, size.Row ?? "stall or pause (s)", sample =>
-            outcome.Levels.GetValueOrDefault(sample.Scope)?.Size is { } own
-                ? Sized(own)
-                : MarkOf(sample, 0, SymptomText.None));
-
-        // A halt, or a record that lacks the outcome, says nothing about it.
-        Mark? MarkOf(ScopedRuns sample, double value, string text) =>
-            value > 0 || sample.Runs.All(run => rule.CanShow(run) && !RunStalls.HasHalt(run))
-                ? new(0, value, text)
-                : null;
-    }
-
-    private static Curves? OfTimes(ScenarioResult result, string called, TypicalTime[] times) =>
-        SweepCurves.Of(result, $"{MetricFormatter.Capitalized(called)}, median of the runs", $"{called} (s)", sample =>
-            Array.Find(times, one => one.Sample.Scope == sample.Scope) is { Median: { Never: null } time }
-                ? Sized(time)
-                : null);
+    /// <summary>A halt, or a record that lacks the outcome, says nothing about it.</summary>
+    private static bool IsKnown(ScopedRuns sample, Func<Measurement, bool> canShow) =>
+        sample.Runs.All(run => canShow(run) && !RunStalls.HasHalt(run));
 
     private static Mark Sized(Figure size) => new(0, size.Value, size.Words.Text)
     {

@@ -85,7 +85,7 @@ internal static class ShownMetrics
     private static string[] OfSets(ScenarioResult result)
     {
         string[] deciding = Deciding(result), key = [.. result.KeyMetrics.Select(PeriodMetrics.Plain)];
-        if (result.HasDefaultMetric || LoadText.Leads(result)) return [.. deciding.Union(key)];
+        if (result.HasDefaultMetric || LoadText.IsAsked(result)) return [.. deciding.Union(key)];
         if (deciding is not []) return deciding;
 
         IEnumerable<string> expected = result.Expectations.Select(one => PeriodMetrics.Plain(one.Metric));
@@ -129,6 +129,8 @@ internal static class ShownMetrics
         return result.Decides.Prepend(Tally.DivergedRuns.Metric).Distinct();
     }
 
-    public static bool AreLoweredBySlowness(ScenarioResult result) =>
-        result.LoweredBySlowness is not [] && Asked(result).Intersect(result.LoweredBySlowness).Any();
+    /// <summary>Whether a verdict is on a latency that a slower network lowers. Outcomes give the clients' instead.
+    /// </summary>
+    public static bool AreLoweredBySlowness(ScenarioResult result) => result.LoweredBySlowness is not []
+        && result.AsksVerdict && Asked(result).Intersect(result.LoweredBySlowness).Any();
 }

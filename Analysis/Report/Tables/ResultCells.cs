@@ -33,7 +33,7 @@ internal sealed class ResultCells(ScenarioResult result)
     {
         MetricDefinition known = MetricCatalogue.Named(metric);
         if (known == ScheduleDrift.Drift) return new(KeyMetricText.Schedule(result, set, condition));
-        if (known.IsOfWindow && result.Subject.IsOfUpgrade()) return OfUpgrade(known, set, condition);
+        if (known.IsOfWindow && result.Divergence is not null) return OfUpgrade(known, set, condition);
         MetricEstimate? one = Find(metric, set, condition);
         if (one?.Estimate is not { } value) return null;
         bool isDeciding = Deciding is [] || Deciding.Contains(PeriodMetrics.Plain(metric));

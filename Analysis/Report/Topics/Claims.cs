@@ -2,114 +2,38 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>One or a few sentences of an answer, with their figures. No topic can change those of another.</summary>
-internal sealed record AnswerClaim(Topic Topic, ClaimRank Rank, Prose Content)
+/// <summary>One or a few sentences of an answer, with their figures.</summary>
+/// <param name="Label">The label of its row in Assumptions; null for other claims.</param>
+internal sealed record AnswerClaim(Section Section, Prose Content, string? Label = null)
 {
     public string Sentence => Content.Text;
-
-    public ClaimPlace Place { get; init; } = Rank switch
-    {
-        ClaimRank.Conclusion or ClaimRank.Qualifier => ClaimPlace.Conclusion,
-        ClaimRank.Detail or ClaimRank.Outline => ClaimPlace.Answer,
-        _ => ClaimPlace.Details,
-    };
-
-    /// <inheritdoc cref="ResultClaim.Label"/>
-    public string? Label { get; init; }
-
-    /// <inheritdoc cref="ResultClaim.Sets"/>
-    public IReadOnlyList<string> Sets { get; init; } = [];
-
-    /// <inheritdoc cref="ResultClaim.Code"/>
-    public string? Code { get; init; }
-
-    /// <summary>Whether it only quotes the values behind the conclusion.</summary>
-    public bool IsEvidence { get; init; }
-
-    /// <summary>Whether it names the set for those who cannot take the leader.</summary>
-    public bool IsAlternative { get; init; }
 }
 
-/// <summary>What one topic says about a result. Its sentences can be added, but only the composer reads them.</summary>
-internal sealed record Claims(Topic Topic)
+/// <summary>What some topics say about a result, by <see cref="Section"/>. A null sentence says nothing.</summary>
+internal sealed record Claims
 {
-    public IReadOnlyList<AnswerClaim> All { get; private init; } = [];
+    public IEnumerable<Prose?> Verdict { get; init; } = [];
 
-    /// <summary>Finished claims, which may have other topics.</summary>
-    public IEnumerable<AnswerClaim> Prepended { init => All = [.. value, .. All]; }
+    public IEnumerable<Prose?> Evidence { get; init; } = [];
 
-    /// <summary>The topic's own conclusion; null for none. Unless the topic leads, it becomes a detail.</summary>
-    public Prose? Conclusion { init => All = With(ClaimRank.Conclusion, [value]); }
+    public IEnumerable<Prose?> Outcomes { get; init; } = [];
 
-    public IEnumerable<Prose?> Qualifiers { init => All = With(ClaimRank.Qualifier, value); }
+    public IEnumerable<Prose?> Reasons { get; init; } = [];
 
-    /// <summary>Qualifiers that only quote the values behind the conclusion.</summary>
-    public IEnumerable<Prose> Evidence
-    {
-        init => All =
-            [.. All, .. value.Select(one => new AnswerClaim(Topic, ClaimRank.Qualifier, one) { IsEvidence = true })];
-    }
+    public IEnumerable<(string Label, Prose? Text)> Assumptions { get; init; } = [];
 
-    public IEnumerable<Prose?> Details { init => All = With(ClaimRank.Detail, value); }
+    public IEnumerable<Prose?> Details { get; init; } = [];
 
-    /// <summary>Details that name the set for those who cannot take the leader.</summary>
-    public IEnumerable<Prose?> Alternatives
-    {
-        init => All = [.. All, .. value.OfType<Prose>()
-            .Select(one => new AnswerClaim(Topic, ClaimRank.Detail, one) { IsAlternative = true })];
-    }
+    public IEnumerable<Prose?> Drawbacks { get; init; } = [];
 
-    public IEnumerable<Prose?> Minor { init => All = With(ClaimRank.Minor, value); }
+    public IEnumerable<Prose?> Notes { get; init; } = [];
 
-    /// <inheritdoc cref="ClaimPlace.Opening"/>
-    public Prose? Opening { init => All = With(ClaimRank.Qualifier, [value], ClaimPlace.Opening); }
-
-    /// <summary>A detail that is printed before the conclusion.</summary>
-    public Prose? Preface { init => All = With(ClaimRank.Detail, [value], ClaimPlace.Opening); }
-
-    /// <summary>Sentences that repeat Results, but complete the conclusion.</summary>
-    public IEnumerable<Prose?> Sequels { init => All = With(ClaimRank.Minor, value, ClaimPlace.Conclusion); }
-
-    /// <summary>Details that tell why, or how a value was computed.</summary>
-    public IEnumerable<Prose?> Explanations { init => All = With(ClaimRank.Detail, value, ClaimPlace.Details); }
-
-    /// <summary>Details that limit a figure, as rows of Assumptions.</summary>
-    public IEnumerable<(string Label, Prose? Text)> Provisos { init => All = Assuming(ClaimRank.Detail, value); }
-
-    /// <summary>Rows of Assumptions.</summary>
-    public IEnumerable<(string Label, Prose? Text)> Caveats { init => All = Assuming(ClaimRank.Caveat, value); }
-
-    /// <summary>What speaks against the leaders, in short.</summary>
-    public Prose? Outline { init => All = With(ClaimRank.Outline, [value]); }
-
-    /// <summary>Assumptions that the file states itself, which only the details repeat.</summary>
-    public IEnumerable<(string Label, Prose? Text)> Stated
-    {
-        init => All = Assuming(ClaimRank.Caveat, value, ClaimPlace.Details);
-    }
-
-    public IEnumerable<Prose?> Drawbacks { init => All = With(ClaimRank.Drawback, value); }
-
-    public IEnumerable<Prose?> Notes { init => All = With(ClaimRank.Note, value); }
-
-    /// <summary>Whether its conclusion answers the scenario's question, if no earlier topic's does.</summary>
-    public bool MayLead { get; init; } = true;
-
-    /// <summary>Whether it calls something absent, or has a verdict that more seeds could qualify.</summary>
-    public bool DependsOnSeeds { get; init; }
-
-    /// <summary>The sets that the conclusion speaks well of.</summary>
+    /// <summary>The sets that the verdict speaks well of.</summary>
     public IReadOnlyList<string> Favoured { get; init; } = [];
 
-    /// <summary>Further sets that look good in the Answer, as those without a divergence do.</summary>
-    public IReadOnlyList<string> Praised { get; init; } = [];
-
-    /// <summary>The codes of the findings whose counts the conclusion gives.</summary>
-    public IReadOnlyList<string> ToldProblems { get; init; } = [];
-
-    /// <summary>The code of the finding that it is about. If that is told as a problem, its details are not repeated.
+    /// <summary>The codes of the findings whose runs the verdict counts. The outcomes do not count them again.
     /// </summary>
-    public string? Finding { get; init; }
+    public IReadOnlyList<string> Counted { get; init; } = [];
 
     public IReadOnlyList<SummaryTable> Tables { get; init; } = [];
 
@@ -122,20 +46,34 @@ internal sealed record Claims(Topic Topic)
     /// <summary>The size of the study; null for the usual wording.</summary>
     public string? Size { get; init; }
 
-    public bool Has(ClaimRank rank) => All.Any(claim => claim.Rank == rank);
+    /// <summary>Appends each section of the second to that of the first.</summary>
+    public static Claims operator +(Claims first, Claims? second) => second is null ? first : new()
+    {
+        Verdict = [.. first.Verdict, .. second.Verdict],
+        Evidence = [.. first.Evidence, .. second.Evidence],
+        Outcomes = [.. first.Outcomes, .. second.Outcomes],
+        Reasons = [.. first.Reasons, .. second.Reasons],
+        Assumptions = [.. first.Assumptions, .. second.Assumptions],
+        Details = [.. first.Details, .. second.Details],
+        Drawbacks = [.. first.Drawbacks, .. second.Drawbacks],
+        Notes = [.. first.Notes, .. second.Notes],
+        Favoured = first.Favoured is [] ? second.Favoured : first.Favoured,
+        Counted = [.. first.Counted, .. second.Counted],
+        Tables = [.. first.Tables, .. second.Tables],
+        Key = first.Key ?? second.Key,
+        Values = [.. first.Values, .. second.Values],
+        Size = first.Size ?? second.Size,
+    };
 
-    private AnswerClaim[] With(ClaimRank rank, IEnumerable<Prose?> sentences, ClaimPlace? place = null) =>
+    /// <summary>Every sentence, in the order of the sections.</summary>
+    public IEnumerable<AnswerClaim> List() =>
     [
-        .. All,
-        .. sentences.Where(one => one?.Text is [_, ..]).Select(one => new AnswerClaim(Topic, rank, one!))
-            .Select(claim => claim with { Place = place ?? claim.Place }),
+        .. In(Section.Verdict, Verdict), .. In(Section.Evidence, Evidence), .. In(Section.Outcomes, Outcomes),
+        .. In(Section.Reasons, Reasons),
+        .. Assumptions.SelectMany(row => In(Section.Assumptions, [row.Text], row.Label)),
+        .. In(Section.Details, Details), .. In(Section.Drawbacks, Drawbacks), .. In(Section.Notes, Notes),
     ];
 
-    private AnswerClaim[] Assuming(
-        ClaimRank rank, IEnumerable<(string Label, Prose? Text)> rows, ClaimPlace place = ClaimPlace.Assumptions) =>
-    [
-        .. All,
-        .. rows.Where(row => row.Text is not null).Select(row =>
-            new AnswerClaim(Topic, rank, row.Text!) { Place = place, Label = row.Label }),
-    ];
+    private static IEnumerable<AnswerClaim> In(Section section, IEnumerable<Prose?> sentences, string? label = null) =>
+        sentences.Where(sentence => sentence?.Text is [_, ..]).Select(text => new AnswerClaim(section, text!, label));
 }

@@ -42,7 +42,7 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
         }
     }
 
-    private Tally? Counted => result.Subject.IsOfUpgrade() ? Tally.Of(metric) : null;
+    private Tally? Counted => result.Divergence is null ? null : Tally.Of(metric);
 
     private string[] Measuring => field ??=
         [.. result.Conditions.Where(there => result.Sets.Any(set => Measures(set, there)))];

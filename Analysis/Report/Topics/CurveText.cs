@@ -26,54 +26,41 @@ internal sealed class CurveText(ScenarioResult result)
 
     private string[] CountedProblems => [.. Told.Select(one => one.CountedProblem).OfType<string>()];
 
-    private bool FollowsOutcomes => AnswerForm.IsOfOutcomes(result);
-
-    /// <summary>The curves of a study's diverged runs, and of its other measures of divergence that are not 0.
-    /// </summary>
-    public IEnumerable<Prose> OfDivergence()
-    {
-        IEnumerable<string> sizes = result.Decides.Where(metric => ReadoutLeads.IsOfDivergence(metric)
-            && result.Estimates.Any(one => one.Metric == metric && one.Estimate?.Value > 0));
-        return sizes.Prepend(Tally.DivergedRuns.Metric).Distinct().SelectMany((metric, i) =>
-            new CurveMetric(result, lines, metric, isFirst: i == 0) { NamesAxis = i == 0 && NamesAxis }.Sentences());
-    }
-
     /// <summary>A sweep of the environment.</summary>
-    public Claims Of(SweepCurve curve) => OfEnvironment(curve) with
+    public Claims Of(SweepCurve curve) => WithLines(new CurveVerdicts(result).Of(curve)) + new Claims
     {
-        Caveats = [ContrastText.Evidence(null, result.Seeds)],
-        Tables = [ResultBlocks.Details(result)],
+        Reasons = [new UnjudgedLevels(result).Text()],
+        Drawbacks = curve.Levels.SelectMany(level => DrawbackText.Lines(level.Result, level.Result.Drawbacks)),
+        Assumptions = [("levels", Rounding()), ("levels", result.JudgesMetrics ? Pairing(curve) : null)],
     };
 
     /// <summary>Sets that differ in a node count.</summary>
-    public Claims Of(IReadOnlyList<CommitteeResult> committees)
+    public Claims Of(IReadOnlyList<CommitteeResult> committees) => WithLines(null) + new Claims
     {
-        return WithLines(new(Topic.Study), null) with
-        {
-            Favoured = [.. committees.Where(one => one.Exclusion is null).Select(one => one.Set)],
-            Provisos = [("limits", SizeAdvice(result, committees))],
-            Minor = LimitText.Exclusions(result, [.. committees.Select(one => one.Placed)]),
-            Caveats = [ContrastText.Evidence(null, result.Seeds)],
-            Tables = [ResultBlocks.Details(result)],
-            Notes = ["Networks of different sizes have different leaders or assignments. Their runs are not paired, "
-                + "so no size wins."],
-        };
-    }
+        Favoured = [.. committees.Where(one => one.Exclusion is null).Select(one => one.Set)],
+        Assumptions = [("limits", SizeAdvice(result, committees))],
+        Details = LimitText.Exclusions(result, [.. committees.Select(one => one.Placed)]),
+        Notes = ["Networks of different sizes have different leaders or assignments. Their runs are not paired, "
+            + "so no size wins."],
+    };
 
-    /// <summary>Adds the sweep of an upgrade's own inputs to its study's claims.</summary>
-    public Claims AddedTo(Claims study)
+    /// <summary>A sweep of an upgrade's own inputs.</summary>
+    public Claims OfStudy()
     {
         SweepTrend trend = new(result, ShownMetrics.OfCurve(result).First());
         Contrast? gap = trend.BetweenSets();
-        string? advice = FollowsOutcomes ? null : NoVerdictText.OnSeeds(result, gap ?? trend.Steepest);
-        return WithLines(study, Verdict(gap)) with { Provisos = [("seeds", advice)] };
+        return WithLines(Verdict(gap)) + new Claims
+        {
+            Evidence =
+            [
+                .. result.Decides.Select(new ReadoutCounts(result, new(result)).CalculatedRisk),
+                .. Readout.ListExcluded(result, result.Decision!, new(result)),
+            ],
+            Favoured = SweepTrend.Favoured(result),
+            Assumptions = [("seeds", NoVerdictText.OnSeeds(result, gap ?? trend.Steepest))],
+            Details = LimitText.Exclusions(result, result.Decision!.Ranking),
+        };
     }
-
-    /// <summary>The curve of an upgrade study, whose own topic has the tables; null without one.</summary>
-    public static Claims? OfStudy(ScenarioResult result) =>
-        result is { Arms.Count: > 0, Curve: { } curve } && result.Subject.IsOfUpgrade()
-            ? new CurveText(result).OfEnvironment(curve)
-            : null;
 
     /// <summary>How to learn which sizes meet the limits; null if the runs show that.</summary>
     public static string? SizeAdvice(ScenarioResult result, IReadOnlyList<CommitteeResult> committees)
@@ -104,27 +91,13 @@ internal sealed class CurveText(ScenarioResult result)
             .Where(harm => result.Divergence!.Arms.Any(arm => PrintedRates.CountOf(arm, harm)?.Events > 0));
     }
 
-    /// <param name="verdicts">Null if the values are the conclusion.</param>
-    private Claims WithLines(Claims claims, Prose? verdicts)
+    /// <param name="verdicts">Null if the values are the verdict.</param>
+    private Claims WithLines(Prose? verdicts)
     {
-        // Without a metric, the outcomes are the Answer, and a verdict only follows them.
-        if (FollowsOutcomes) return claims with { Details = [verdicts] };
-        Prose[] values = [.. Sentences];
-        claims = claims with { ToldProblems = CountedProblems };
-        if (verdicts is not null) return claims with { Conclusion = verdicts, Details = values };
-        return claims with { Conclusion = values.FirstOrDefault(), Qualifiers = values.Skip(1) };
-    }
-
-    private Claims OfEnvironment(SweepCurve curve)
-    {
-        bool isRanked = !FollowsOutcomes || curve.Levels.Any(level => level.Decision.Winners is not []);
-        return WithLines(new(Topic.Sweep), isRanked ? new CurveVerdicts(result).Of(curve) : null) with
-        {
-            Details = [new UnjudgedLevels(result).Text()],
-            Drawbacks = curve.Levels.SelectMany(level =>
-                DrawbackText.Lines(level.Result, [.. level.Result.Drawbacks.Where(ArmText.IsTold)])),
-            Caveats = [("levels", Rounding()), ("levels", Pairing(curve))],
-        };
+        if (!result.JudgesMetrics) return new();
+        Claims claims = new() { Counted = CountedProblems };
+        return verdicts is null ? claims with { Verdict = [.. Sentences] }
+            : claims with { Verdict = [verdicts], Evidence = [.. Sentences] };
     }
 
     /// <summary>Relates the shares in the sets' names to the simulated ones; null if they are the same.</summary>

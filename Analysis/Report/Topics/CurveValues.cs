@@ -25,7 +25,7 @@ internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, stri
 
     public bool HasEveryLine => Told.Length == lines.Length;
 
-    private Tally? Counted => result.Subject.IsOfUpgrade() ? Tally.Of(metric) : null;
+    private Tally? Counted => result.Divergence is null ? null : Tally.Of(metric);
 
     private CurveLine[] Told => field ??= lines.Length <= MostLines ? lines
         : [.. lines.GroupBy(StrategyOf).SelectMany(Extremes).Distinct()];

@@ -13,40 +13,73 @@ internal static class DecisionText
 
     public static Claims Of(ScenarioResult result, ScenarioResult marked)
     {
-        Claims claims = new(Topic.Study) { Tables = [ResultBlocks.Details(result)] };
-        if (result.Unchanged.NoSetCanDiffer) return claims;
-        Decision? decision = result.Decision;
-        Contrast? gain = decision is null ? null
-            : ReadoutLeads.Improvement(result, decision) ?? decision.Gains.FirstOrDefault();
-        claims = claims with
+        Decision decision = result.Decision!;
+        Claims claims = new()
         {
-            Caveats = [Evidence(gain, result.Seeds)],
-            DependsOnSeeds = IsLimitedBySeeds(gain),
             Drawbacks = DrawbackText.Lines(result, result.Drawbacks),
             Notes = [.. Unrated(result), .. Model(result)],
         };
         if (result.HasUntestedSet) return claims;
+        if (AnswerSubjects.HasNoRisk(result))
+            return new Claims { Verdict = [DivergenceText.Conclusion(marked.Divergence!)] };
 
-        // Without a primary metric, another topic has the conclusion.
-        if (decision is null) return claims;
-
-        // If only one set meets the limits, the decision says that.
-        bool asksForLimits = result.HasDefaultMetric && decision.Ranking.Count(set => set.IsEligible) > 1;
-        Prose? asked =
-            asksForLimits && !new LimitRange(result).Applies ? LimitText.Answer(marked, marked.Decision!) : null;
-        Readout readout = new(result, decision);
-        claims = asked is null ? readout.AddedTo(claims)
-            : claims with { Conclusion = asked, Details = [readout.Text(hasLimits: !result.HasDefaultMetric)] };
-        return claims with
+        return claims + (result.HasDefaultMetric ? JudgeLimits(result, marked) : Rank(result)) + new Claims
         {
-            Details = [SweepOpening.RangeEnd(result, decision)],
-            Favoured = asksForLimits ? [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)]
-                : Favoured(result, decision),
-            Praised = [.. claims.Praised, .. result.Sweep?.Thresholds ?? [], .. Commended(result, decision)],
-            Provisos = [DefaultMetric(result), ("seeds", NoVerdictText.OnSeeds(result, decision))],
-            Minor = LimitText.Exclusions(result, decision.Ranking),
+            Assumptions = [DefaultMetric(result)],
+            Details = LimitText.Exclusions(result, decision.Ranking),
         };
     }
+
+    /// <summary>A file with only limits asks which sets meet them, and for no ranking.</summary>
+    private static Claims JudgeLimits(ScenarioResult result, ScenarioResult marked)
+    {
+        Decision decision = result.Decision!;
+        Claims claims = new() { Favoured = [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)] };
+        if (!new LimitRange(result).Applies)
+        {
+            return LimitText.Answer(marked, marked.Decision!) is { } verdict ? claims with { Verdict = [verdict] }
+                : new Readout(result, decision).Write();
+        }
+
+        // The sweep's opening has the verdict.
+        return claims with
+        {
+            Evidence = [.. new CurveText(result).Sentences, .. Readout.ListExcluded(result, decision, new(result))],
+        };
+    }
+
+    private static Claims Rank(ScenarioResult result)
+    {
+        Decision decision = result.Decision!;
+        DowntimeText downtime = new(result);
+
+        // Operators who ask for the least downtime must choose among what flow-go has.
+        Decision? present = downtime.AsksAboutToday && result.BestInFlowGo is { Ranking.Count: > 1 } best ? best : null;
+        Readout readout = new(result, present ?? decision) { IsInFlowGo = present is not null };
+        bool hasPair = result.Divergence is null || !RejoinText.LeavesNoPair(result, result.Sets);
+        return readout.Write(new DrawbackSummary(result).Text()) + new Claims
+        {
+            Verdict = [present is null ? readout.NameBestInFlowGo() : null, NameAlternative(result)],
+            Evidence =
+            [
+                SweepOpening.RangeEnd(result, decision), present is null ? null : downtime.BestChange(),
+                .. downtime.Failures(),
+            ],
+            Details = [present is null && downtime.AsksAboutToday ? downtime.BestChange() : null],
+            Favoured = hasPair ? Favoured(result, present ?? decision) : [],
+            Assumptions = [("seeds", hasPair ? NoVerdictText.OnSeeds(result, present ?? decision) : null)],
+        };
+    }
+
+    /// <summary>Names the first set without avoidable symptoms, if the leader has some.</summary>
+    private static string? NameAlternative(ScenarioResult result) =>
+        result is { Decision: { Outcome: DecisionOutcome.Winner, Leader: { } leader } decision }
+        && !result.MayBeBest(leader)
+        && decision.Ranking.FirstOrDefault(one => one.IsEligible && result.MayBeBest(one.Set)) is { Set: var other }
+            ? $"{other} is the next choice if you cannot accept the problem of {leader} ("
+                + result.AvoidableSymptomsOf(leader).Select(one => SymptomText.Noun(one.Symptom))
+                    .FirstOrDefault("lost transactions") + ")."
+            : null;
 
     /// <summary>Says which metric ranks the sets, if the scenario names none; otherwise null.</summary>
     public static (string Label, Prose? Text) DefaultMetric(ScenarioResult result) =>
@@ -61,10 +94,6 @@ internal static class DecisionText
             i == 0 || IsAbout(decision, set) || decision.Outcome is not DecisionOutcome.Inconclusive)
             .Except(decision.FalseGains.Select(gain => gain.Set)),
     ];
-
-    /// <summary>The leaders that the Answer says beat the baseline, or are ahead of it.</summary>
-    private static IEnumerable<string> Commended(ScenarioResult result, Decision decision) =>
-        ReadoutLeads.Named(result, decision).Intersect([.. decision.Standing.Improvers, .. decision.Standing.Ahead]);
 
     private static bool IsAbout(Decision decision, string set) => decision.Leader == set || decision.Reference == set;
 

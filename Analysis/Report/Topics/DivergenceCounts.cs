@@ -18,9 +18,6 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
 
     private IReadOnlyList<string> Deciding { get; init; } = [];
 
-    /// <summary>False if halts and incorrect seals have their own sentences.</summary>
-    private bool HasHarms { get; init; } = true;
-
     /// <summary>The sets that the Answer goes on to name.</summary>
     private IReadOnlyList<string?> Preferred { get; init; } = [];
 
@@ -56,14 +53,12 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
     /// <summary>Null unless the answer counts the divergence of several sets, and some node diverged.</summary>
     public static DivergenceCounts? Of(ScenarioResult result, ReadoutNames names)
     {
-        bool isOutcome = AnswerForm.IsOfOutcomes(result);
-        if (result.Sets.Count < 2 || !(isOutcome || ReadoutLeads.CountsRuns(result))) return null;
+        if (result.Sets.Count < 2 || !ReadoutLeads.CountsRuns(result)) return null;
         if (!result.Divergence!.Arms.Any(HasDiverged)) return null;
         return new DivergenceCounts(result.Divergence, arm => names.Set(arm.Set))
         {
             Starts = [.. ShownMetrics.OfUpgrade(result).Select(Tally.Of).Where(one => one?.Rate is not null)!],
-            Deciding = isOutcome ? [] : result.Decides,
-            HasHarms = !isOutcome,
+            Deciding = result.Decides,
             Preferred = [result.Sets[0], result.Decision?.Ranking[0].Set, result.BestInFlowGo?.Ranking[0].Set],
         };
     }
@@ -93,7 +88,7 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
         if (Deciding.Contains(Tally.DivergedRuns.Metric) || !starts.Any(tally => Deciding.Contains(tally.Metric)))
             facts.Add(Tally.DivergedRuns.Words(arm) + FrequencyText.Roles(arm));
         facts.AddRange(starts.Select(tally => tally.Words(arm) + CalculatedRisk(tally, arm)));
-        foreach ((Tally tally, string predicate) in Harms.Where(harm => HasHarms && Occurs(harm.Tally, arm)))
+        foreach ((Tally tally, string predicate) in Harms.Where(harm => Occurs(harm.Tally, arm)))
             facts.Add($"{tally.Words(arm)} {predicate}");
         return $"{nameOf(arm)}{Condition(arm)}: {Prose.Join("; ", facts)}";
     }

@@ -26,10 +26,6 @@ internal sealed class DowntimeText(ScenarioResult result)
     public bool AsksAboutToday => result.PrimaryMetrics is [var only] && only == Metric
         && result.IsInFlowGo(Best) && !result.Sets.All(result.IsInFlowGo);
 
-    /// <summary>The arms that such an answer may favour: the best, and those that only a failure holds back.</summary>
-    public string[] Favoured() =>
-        [Best, .. InFlowGo.At(SetPlace.Unbeaten).Where(set => result.IsInFlowGo(set) && FailsMore(InFlowGo, set))];
-
     /// <summary>Compares the best change to flow-go with the best arm without one; null if there is none.</summary>
     public Prose? BestChange()
     {
@@ -100,7 +96,7 @@ internal sealed class DowntimeText(ScenarioResult result)
                     + ". Changing them needs no new "
                 + "runs.";
         }
-        else if (ShownMetrics.MainMetric(result) != Metric || result.Decision is null) yield break;
+        else if (result.Decision is null || ShownMetrics.MainMetric(result) != Metric) yield break;
 
         if (result.HaltRisk?.Arms.All(arm => arm.DirectBecause is null) == true) yield break;
         Measurement[] runs =

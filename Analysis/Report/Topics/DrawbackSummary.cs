@@ -87,7 +87,7 @@ internal sealed class DrawbackSummary(ScenarioResult result)
     /// </summary>
     private bool IsCost(Drawback one)
     {
-        if (one.Kind is DrawbackKind.LargeChange || !ArmText.IsTold(one)) return false;
+        if (one.Kind is DrawbackKind.LargeChange || !DrawbackText.IsTold(one)) return false;
         if (!IsDeciding(one)) return one.Kind is not DrawbackKind.NotSignificant && !IsMechanism(one.Contrast.Metric);
         // The counts of divergence and of problems have lines of their own.
         if (Tally.Of(one.Contrast.Metric) is not null) return false;

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.Prose;
 
@@ -8,9 +9,15 @@ internal static class DrawbackText
 {
     /// <summary>A sentence for each drawback. Sets with the same one share it.</summary>
     public static IEnumerable<Prose> Lines(ScenarioResult result, IReadOnlyList<Drawback> drawbacks) =>
-        from same in drawbacks.GroupBy(one => Line(result, one, ""))
+        from same in drawbacks.Where(IsTold).GroupBy(one => Line(result, one, ""))
         let sets = same.Select(one => one.Contrast.Set).Distinct()
         select Line(result, same.First(), Strings.Capped(sets, "and"));
+
+    /// <summary>Whether to report a drawback. For a metric of the upgrade's observation window, the CI of the
+    /// difference must lie above 0. More halts and more incorrect seals are reported whatever their CI.</summary>
+    public static bool IsTold(Drawback drawback) => drawback.Contrast is not { IsOfWindow: true } contrast
+        || contrast.Difference!.Low > 0 || contrast.Metric == WindowMetrics.Halted.Name
+        || contrast.Metric == WindowMetrics.IncorrectSeal.Name;
 
     /// <summary>The work that a higher block rate adds.</summary>
     public static Prose MoreBlocks(Contrast rate) =>

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report;
 internal static class EstimateClaims
 {
     public static Claims Of(ScenarioResult result) =>
-        new(Topic.Estimates) { Minor = Deciding(result), Notes = Notes(result) };
+        new() { Details = Deciding(result), Notes = Notes(result) };
 
     /// <summary>Names the study input that most affects the estimated divergence; empty without an estimate.</summary>
     public static IEnumerable<Prose> Deciding(ScenarioResult result) =>

@@ -8,18 +8,13 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The one sentence on a scenario's <c>expect</c> entries. Bounds has each one's verdict and value.</summary>
 internal static class ExpectationText
 {
-    /// <summary>Without a primary metric, it opens the Answer. A miss is never left to the details.</summary>
-    public static Claims? Of(ScenarioResult result)
-    {
-        if (AnswerForm.IsOfOutcomes(result)) return null;
-        Claims claims = new(Topic.Expectations);
-        if (result.PrimaryMetrics is []) return claims with { Opening = Sentence(result) };
-        return Misses(result).Any() ? claims with { Qualifiers = [Sentence(result)] }
-            : claims with { Details = [Sentence(result)] };
-    }
+    /// <summary>Beside a primary metric, expectations that are met only support its verdict.</summary>
+    public static Claims Of(ScenarioResult result) => result.JudgesMetrics && !Misses(result).Any()
+        ? new() { Evidence = [Sentence(result)] }
+        : new() { Verdict = [Sentence(result)] };
 
     /// <summary>Null without expectations.</summary>
-    public static Prose? Sentence(ScenarioResult result)
+    private static Prose? Sentence(ScenarioResult result)
     {
         if (Misses(result).ToArray() is [_, ..] misses) return Missed(result, misses);
         if (result.Expectations is []) return null;
@@ -40,8 +35,8 @@ internal static class ExpectationText
         IGrouping<(string Bound, bool IsUnknown), ResultProblem>[] bounds = [.. misses
             .GroupBy(one => (ProblemFindings.BoundOf(one), IsUnknown: one.Bound?.Verdict is BoundVerdict.Unknown))
             .OrderBy(same => same.Key.IsUnknown)];
-        string where = new OutcomeSentences(result, new ReadoutNames(result, isMarked: false))
-            .Whose([.. bounds[0].Select(one => new FindingScope(one.Set, one.Condition))]);
+        string where = new Places(result, new ReadoutNames(result, isMarked: false))
+            .Locate([.. bounds[0].Select(one => new FindingScope(one.Set, one.Condition))]);
         int unknown = bounds.Skip(1).Count(same => same.Key.IsUnknown), missed = bounds.Length - 1 - unknown;
         string more = (missed > 0 ? Invariant($", and {missed} more did not hold") : "")
             + (unknown > 0 ? Invariant($", and {unknown} more could not be judged") : "");

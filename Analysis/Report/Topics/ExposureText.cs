@@ -23,13 +23,14 @@ internal static class ExposureText
         bool isPeriodTold = result.Runs > 1 && (isAsked || hasDiverged);
         bool isInResults = ShownMetrics.ShowsExposure(result);
         ExposureTable table = new(result);
-        return new Claims(Topic.Exposure)
+        return new Claims
         {
-            MayLead = false,
-            Provisos = risks.Where(_ => isAsked && isInResults).Select(risk => ("exposure", risk)),
-            Explanations = isAsked && !isInResults ? risks : [],
-            Minor = isAsked ? [] : risks,
-            Caveats = Periods(rates, arms).Where(_ => isPeriodTold).Select(text => ("period", (Prose?)text)),
+            Assumptions =
+            [
+                .. Periods(rates, arms).Where(_ => isPeriodTold).Select(text => ("period", (Prose?)text)),
+                .. risks.Where(_ => isAsked && isInResults).Select(risk => ("exposure", risk)),
+            ],
+            Details = isAsked && isInResults ? [] : risks,
             Notes = isPeriodTold ? [] : [.. Periods(rates, arms)],
             Tables = result.Runs > 1 ? [table.Whole(), .. table.ByTimeBehind()] : [],
         };

@@ -23,10 +23,6 @@ internal sealed class FrequencyText(DivergenceResult result, Tally tally)
             .Text();
     }
 
-    /// <summary>The sets without a divergence under some condition.</summary>
-    public static string[] Spared(DivergenceResult result) =>
-        [.. result.Arms.Where(arm => arm.RunsWithDivergence.Events == 0).Select(arm => arm.Set)];
-
     /// <summary>Diverged runs count every role, so this says if execution nodes diverged in fewer, or in none.
     /// </summary>
     public static string Roles(DivergenceArm arm)

@@ -16,14 +16,13 @@ internal static class HaltRiskText
         if (result.HaltRisk is not { Estimated: [_, ..] arms } risk) return null;
         ArmHaltRisk? only = Only(result);
         SummaryTable table = Table(result, arms);
-        return new Claims(Topic.HaltRisk)
+        return new Claims
         {
-            MayLead = only is not null,
-            Conclusion = only is null ? null : Answer(only.AsWritten!),
-            Details = [.. Safest(result, arms)],
-            Provisos = risk.BreakEvens.Select(one => ("release", (Prose?)Text(one))),
+            Verdict = [only is null ? null : Answer(only.AsWritten!)],
+            Reasons = [Basis(result), .. Safest(result, arms)],
+            Assumptions = risk.BreakEvens.Select(one => ("release", (Prose?)Text(one))),
             Tables = [table],
-            Key = only is null ? table : WithWrittenShare(table, arms),
+            Key = only is null ? null : WithWrittenShare(table, arms),
         };
 
         Prose Text(ShareBreakEven one) => $"Break-even{(one.IsAmongFlowGo ? " on today's flow-go" : "")}"
@@ -34,7 +33,7 @@ internal static class HaltRiskText
     }
 
     /// <summary>The qualifier of a conclusion that rests on the estimates; null for other conclusions.</summary>
-    public static string? Basis(ScenarioResult result) => Only(result) is null
+    private static string? Basis(ScenarioResult result) => Only(result) is null
         && result.HaltRisk?.Estimated.Any(arm => result.PrimaryMetrics.Any(arm.Estimates)) is true
             ? "Estimated from critical chunks."
             : null;

@@ -25,12 +25,12 @@ internal static class ImpactText
         Prose[] summary = told is [] && measured is not [] ? [OnlyMeans]
             : [.. told.Select(one => Sentence(one, latencies)).OfType<Prose>()];
         bool leads = scenario.Subject is AnswerSubject.Impact;
-        return new Claims(Topic.Impact)
+        return new Claims
         {
-            MayLead = leads,
-            Conclusion = summary.FirstOrDefault(),
-            Details = summary.Skip(1),
-            Caveats = LeftOut(arms, isNamed).Select(text => ("impact", (Prose?)text)),
+            Verdict = leads ? summary : [],
+            Reasons = leads || !scenario.AsksVerdict ? [] : summary,
+            Details = scenario.AsksVerdict ? [] : summary,
+            Assumptions = LeftOut(arms, isNamed).Select(text => ("impact", (Prose?)text)),
             Tables = PeriodChanges.Table(scenario),
             Values = leads ? [] : [.. told.SelectMany(CoursesOf).Distinct()],
         };

@@ -21,17 +21,17 @@ internal static class InputStatement
             ? [.. deciding, "No estimated variant reverses a verdict on divergence."]
             : [.. deciding, .. reversals];
         bool leads = result.Runs == 0 || Leads(result);
-        return new Claims(Topic.Estimates)
+        return new Claims
         {
-            MayLead = leads,
-            Conclusion = leads ? lines.FirstOrDefault() : null,
+            Verdict = leads ? lines : [],
             Size = result.Runs == 0 ? $"{Count(result.Nodes, "node")}, estimates without runs" : null,
             // Results has the estimates only if they lead.
-            Explanations = leads ? [] : deciding,
-            Details = lines.Skip(leads ? 1 : deciding.Length),
+            Details = leads ? [] : deciding,
+            Reasons = leads ? [] : lines.Skip(deciding.Length),
             Tables = [.. ranked.Select(EstimateClaims.Table)],
-            Key = ranked.Length > 1 ? EstimateClaims.TableOfAll(ranked) : null,
-            Caveats = [("estimates", ranked.Length > 0 ? OneAtATime : null),
+            Key = !leads ? null : ranked.Length > 1 ? EstimateClaims.TableOfAll(ranked)
+                : ranked.Select(EstimateClaims.Table).FirstOrDefault(),
+            Assumptions = [("estimates", ranked.Length > 0 ? OneAtATime : null),
                 .. inputs.Skipped.Select(one => ("variants", (Prose?)$"Skipped {one.Variant}: {one.Reason}."))],
             Notes = [.. Notes(inputs, ranked.Length > 0)],
         };

@@ -20,10 +20,6 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     public Contrast[] Quoted => field ??=
         [.. (decision.Outcome is DecisionOutcome.TradeOff ? OfEachSide() : InEachMetric()).Take(MostLines)];
 
-    /// <summary>The sets that look good in the lines.</summary>
-    public IEnumerable<string> Praised =>
-        Quoted.Select(gain => gain.Set).Concat(Ranged().Where(IsAhead).Select(lead => lead.Set));
-
     public IEnumerable<Prose> Lists(ReadoutNames names)
     {
         foreach (IGrouping<string, Contrast> own in Quoted.GroupBy(gain => gain.Set))
@@ -131,8 +127,6 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
             && (one.Contrast.Set, one.Contrast.Metric, one.Contrast.Condition) == (only, lead.Metric, lead.Condition));
 
     private static bool IsTied(MetricLead lead) => lead.All.All(one => one.Higher + one.Lower == 0);
-
-    private static bool IsAhead(MetricLead lead) => lead.All.Any(one => one.MedianGain > 0) || lead.Wins.Any();
 
     private Prose? Range(MetricLead lead, ReadoutNames names)
     {

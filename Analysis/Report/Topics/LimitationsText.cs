@@ -15,13 +15,13 @@ internal static class LimitationsText
                 Orderings(result, outcome => outcome == OrderingOutcome.Diverges)),
             Table(result, "Stuck orderings", Orderings(result, outcome => outcome == OrderingOutcome.Stuck)),
         ];
-        return new Claims(Topic.Study)
+        return new Claims
         {
-            Conclusion = Answer(result),
+            Verdict = [Answer(result)],
             Size = Invariant($"{scenario.Nodes} nodes, {Strings.Count(result.Mechanisms.Count, "mechanism")} x ")
                 + Invariant($"{Ordering.All.Count} orderings x {Strings.Count(scenario.Seeds, "seed")}"),
-            Details = [.. Details(result)],
-            Explanations = [.. Counts(result)],
+            Evidence = [.. Details(result)],
+            Details = [.. Counts(result)],
             Key = Table(result, "", [.. Main(result).Where(row => !row.IsDetail)]),
             Tables = [Table(result, "", Main(result)), .. lists.Where(table => table.Rows.Count > 0)],
             Drawbacks = [.. result.Mechanisms.Where(one => one.Assumes.Count > 0).Select(one =>

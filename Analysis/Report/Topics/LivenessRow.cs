@@ -16,9 +16,6 @@ internal sealed record LivenessRow(string Set, Measurement[] Runs)
 
     public int Missed => Runs.Count(run => run[WindowMetrics.MissedEpoch.Name] > 0);
 
-    /// <summary>Whether some run stalled, missed the next epoch or entered epoch fallback mode.</summary>
-    public bool Fails => Stalls is not [] || Missed > 0 || Runs.Any(run => run.Health?.Fallback is not null);
-
     /// <summary>The rows of a result; none unless its runs have the metrics of liveness.</summary>
     public static IEnumerable<LivenessRow> Of(ScenarioResult result) =>
         from sample in result.Samples

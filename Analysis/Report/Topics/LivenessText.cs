@@ -9,20 +9,16 @@ internal static class LivenessText
 {
     public static bool IsMeasured(ScenarioResult result) => LivenessRow.Of(result).Any();
 
-    /// <summary>The sets that stay live under some condition, if that is what the study is about.</summary>
-    public static string[] Favoured(ScenarioResult result) => result.Subject is not AnswerSubject.Liveness ? []
-        : [.. LivenessRow.Of(result).Where(row => !row.Fails).Select(row => row.Set)];
-
     /// <summary>How many nodes were late; null unless the runs have these metrics.</summary>
     public static Claims? Of(ScenarioResult result)
     {
         if (!IsMeasured(result)) return null;
         Measurement[] runs = [.. LivenessRow.Of(result).SelectMany(row => row.Runs)];
         Measurement[] late = Array.FindAll(runs, run => run[WindowMetrics.LateNodes.Name] > 0);
-        if (late is []) return new Claims(Topic.Liveness) { Notes = ["No operator was late."] };
+        if (late is []) return new Claims { Notes = ["No operator was late."] };
         Prose sentence = $"Late nodes per run: {Range(WindowMetrics.LateNodes, Notation.Count)}, with "
             + Prose.Say($"{Range(WindowMetrics.LateWeight, Notation.Tenths)} of the consensus weight.");
-        return new Claims(Topic.Liveness) { Provisos = [("operators", sentence)] };
+        return new Claims { Assumptions = [("operators", sentence)] };
 
         Prose Range(MetricDefinition metric, Notation notation) =>
             notation.Range(late.Min(run => run[metric.Name] ?? 0), late.Max(run => run[metric.Name] ?? 0));

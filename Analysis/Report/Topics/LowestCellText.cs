@@ -5,7 +5,7 @@ using static FlowSim.Analysis.Report.Strings;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Names the lowest cell of a sweep, with or without a verdict, and compares it with the scenario's values.
-/// Beside a decision, only the details have that.</summary>
+/// Only the details have that.</summary>
 internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
 {
     private readonly MetricEstimate cell = lowest.Cell;
@@ -17,17 +17,14 @@ internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
     private Claims Sentences()
     {
         bool isFromOwn = lowest.Own?.Set == result.Sets[0] && result.Sets[0] != result.Levels[0].Set;
-        Claims claims = new(Topic.Sweep)
-        {
-            MayLead = false,
-            Caveats = [("baseline", isFromOwn ? "The baseline is the scenario's own values." : null)],
-            Explanations = [Difference()],
-        };
         Prose text = Own() is { } own ? Say($"{Observed()} {own}") : Observed();
-        if (result.Decision is not null || result.Sweep is not null) return claims with { Explanations = [text] };
 
-        // A cell that something speaks against must not open the Answer.
-        return result.SymptomsOf(cell.Set).Any() ? claims with { Details = [text] } : claims with { Preface = text };
+        // Beside a decision or the outcomes, the lowest cell is a ranking that nobody asked for.
+        return new Claims
+        {
+            Assumptions = [("baseline", isFromOwn ? "The baseline is the scenario's own values." : null)],
+            Details = [Difference(), text],
+        };
     }
 
     private Prose Observed()

@@ -18,15 +18,14 @@ internal static class MapText
     {
         MapResult map = result.Map!.Shown;
         SummaryTable table = Table(map);
-        Claims tables = new(Topic.Study) { Tables = [table], Key = table };
+        Claims tables = new() { Tables = [table], Key = table };
         if (result.Unchanged.NoSetCanDiffer) return tables;
         return tables with
         {
-            Conclusion = Answer(map),
             Favoured = [.. map.Cells.Where(cell => cell.Met.Events > 0).Select(cell => cell.Set)],
-            Sequels = Lines(map).SelectMany(line => line).All(IsHeld) ? [] : [.. Lines(map).Skip(1)
-                .Take(MostDetails + 1).Select((line, i) => i == MostDetails ? "Results has the other cases."
-                    : $"With {NameOf(map, line)}, that holds {Boundary(map, line)}.")],
+            Verdict = Lines(map).SelectMany(line => line).All(IsHeld) ? [Answer(map)] : [Answer(map), .. Lines(map)
+                .Skip(1).Take(MostDetails + 1).Select((line, i) => i == MostDetails ? "Results has the other cases."
+                    :  $"With {NameOf(map, line)}, that holds {Boundary(map, line)}.")],
         };
     }
 

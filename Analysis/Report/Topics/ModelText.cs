@@ -23,21 +23,20 @@ internal static class ModelText
         FaultPeriod[] periods = result.Kind is not (StudyKind.Sensitivity or StudyKind.Robustness) ? []
             : [.. result.RankingMetrics.SelectMany(metric => PeriodText.Of(result, metric))];
         bool skipsDkg = !isOfConsensus && result.Samples.Take(1).SelectMany(one => one.Runs.Take(1)).Any(SkipsDkg);
-        return new Claims(Topic.Model)
+        return new Claims
         {
-            Qualifiers =
+            Reasons =
             [
                 needsRelease ? $"This assumes a change to the software{ArmLabels.NotInFlowGo}." : null,
                 IsBiased(result) ? "Compression may bias this." : null,
+                ShownMetrics.AreLoweredBySlowness(result) ? NetworkText.SlowerIsNoGain : null,
             ],
-            Provisos = JoinerText.Lines(joiners[true]).Select(text => ("nodes", (Prose?)text)),
-            Minor =
+            Details =
             [
                 .. JoinerText.Lines(joiners[false]),
                 ResultTables.IsAboutTransactions(result) ? ResultTables.TwoClocks : null,
             ],
-            Stated = result.Premises.Where(one => one.IsStated).Select(one => (one.Label, (Prose?)one.Text)),
-            Caveats =
+            Assumptions =
             [
                 .. result.Premises.Where(one => !one.IsStated).Select(one => (one.Label, (Prose?)one.Text)),
                 ("network", isOfConsensus && result.Premises is [] ? "Only consensus was simulated." : null),
@@ -47,8 +46,16 @@ internal static class ModelText
                 ("load", isIdle ? "No transaction was measured, so the outcomes cover only blocks." : null),
                 ("period", periods is [] ? null : $"Latencies hold only for runs of {PeriodText.Length(periods)}."),
                 ("time", CompressionText.Assumption(result)),
+                ("capacity", !result.Samples.SelectMany(sample => sample.Runs).Any(DependsOnCapacity) ? null
+                    : "Capacities follow from assumed processing times; put measured ones under 'processing'."),
+                .. JoinerText.Lines(joiners[true]).Select(text => ("nodes", (Prose?)text)),
             ],
-            Notes = PeriodText.Notes(result, result.Estimates.Select(estimate => estimate.Metric)),
+            Notes =
+            [
+                // The file states these itself.
+                .. result.Premises.Where(one => one.IsStated).Select(one => $"{one.Label}: {one.Text}"),
+                .. PeriodText.Notes(result, result.Estimates.Select(estimate => estimate.Metric)),
+            ],
         };
     }
 
@@ -56,6 +63,10 @@ internal static class ModelText
     private static bool SkipsDkg(Measurement run) => RecordedTimeline.Of(run.Course)?.Events is { } events
         && events.Exists(one => one.Kind is LandmarkKind.Switchover)
         && !events.Exists(one => one.Kind is LandmarkKind.Phase);
+
+    private static bool DependsOnCapacity(Measurement run) => run.Health is { } health && (health.Load is not null
+        || health.Drops is not null
+        || health.Overloads.Any(one => one.Cause is StallCause.SlowExecution or StallCause.SlowVerification));
 
     private static bool IsBiased(ScenarioResult result) => result.TimeCompression is { } compression
         && (compression.ExceedsRule || (result.Divergence is { } rates && AnswerSubjects.HasOnlyImpact(rates))

@@ -24,21 +24,21 @@ internal sealed class OrderingRiskText(RareCauseResult result)
     {
         DivergenceResult first = result.Samples[0].Result;
         int[] seeds = [.. result.Samples.Select(sample => sample.Runs.DistinctBy(run => run.Seed).Count())];
-        return new Claims(Topic.Study)
+        return new Claims
         {
-            Conclusion = Answer(),
+            Verdict = [Answer()],
             Size = $"{NetworkText.Size(first)}, "
                 + (Strategies.Length == 1 ? ""
                     : Invariant($"{Strategies.Length} {(first.ComparesStrategies ? "strategies" : "arms")}, "))
                 + Count(seeds.Sum(), "seed")
                 + (screening.Strata.Count > 1 ? Invariant($" in {screening.Strata.Count} strata") : "")
                 + CompressionText.Size(first),
-            Details = Strategies.Select(IncorrectSeals),
-            Provisos = Strategies.SelectMany(Strata).Select(text => ("strata", (Prose?)text)),
+            Evidence = Strategies.Select(IncorrectSeals),
+            Assumptions =
+                [.. Strategies.SelectMany(Strata).Select(text => ("strata", (Prose?)text)), ("period", Truncation)],
             Tables = [.. Strategies.Select(Table)],
             Key = Totals(),
-            Minor = [.. RareCauseText.WithoutGain(screening)],
-            Caveats = [("period", Truncation)],
+            Details = [.. RareCauseText.WithoutGain(screening)],
             Drawbacks = [.. Drawbacks(first)],
             Notes = [.. Notes(), .. RareCauseClaims.CommonNotes(result), .. first.OtherAssumptions],
         };

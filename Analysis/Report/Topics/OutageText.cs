@@ -11,9 +11,9 @@ internal static class OutageText
         result.SeedsWithOutage is { } seeds && 2 * seeds <= result.Seeds;
 
     public static Claims? Of(ScenarioResult result) => result.SeedsWithOutage is not { } seeds ? null
-        : new Claims(Topic.Outages)
+        : new Claims
         {
-            Qualifiers = [Invariant($"{seeds} of {Strings.Count(result.Seeds, "run")}")
+            Reasons = [Invariant($"{seeds} of {Strings.Count(result.Seeds, "run")}")
                 + $"{(result.Sets.Count > 1 ? " per set" : "")} had node outages."],
             Values = [Prose.Say($"Runs with node outages: {seeds} of {result.Seeds}.")],
         };

@@ -14,14 +14,13 @@ internal static class OverrideClaims
 
     /// <summary>Why no set wins, and the verdicts among those that can be ranked; null if all can.</summary>
     public static Claims? Of(ScenarioResult result) => !result.HasUntestedSet ? null
-        : new Claims(Topic.Overrides)
+        : new Claims
         {
-            Conclusion = Answer(result),
-            Details =
+            Verdict = [Answer(result)],
+            Evidence =
             [
                 .. result.Decision!.Ranking.Where(set => set is { IsEligible: true, Beats.Count: > 0 }).Take(1)
                     .Select(set => $"Among the other sets, {set.Set} beats {OverrideText.Named(set.Beats)}."),
-                .. new DowntimeText(result).BreakEvens(),
             ],
         };
 }

@@ -12,24 +12,24 @@ internal static class PeriodClaims
 {
     public static Claims Of(ScenarioResult result)
     {
-        Claims claims = new(Topic.Impact) { MayLead = false, Caveats = [("schedule", UnjudgedSchedule(result))] };
+        Claims claims = new() {  Assumptions = [("schedule", UnjudgedSchedule(result))] };
         if (OfWholeRun(result) is [_, ..] asked)
         {
             string have = asked is [_] ? "has" : "have";
             return claims with
             {
-                Qualifiers = [$"No set is disturbed, so {Joined(asked, "and")} {have} the whole run's value."],
+                Reasons = [$"No set is disturbed, so {Joined(asked, "and")} {have} the whole run's value."],
             };
         }
 
         if (SamplePeriods.All(result) is not [_, ..] samples) return claims;
-        if (!ShortRuns.Matter(result))
+        if (!result.AsksVerdict || !ShortRuns.Matter(result))
             return claims with { Tables = result.Subject.IsOfUpgrade() ? PeriodTable.Of(result, samples) : [] };
-        return claims with
+        return claims + new Claims
         {
-            Details = [During(result, samples)],
-            Qualifiers = [ComparedAtWorst(result, samples), ShortRuns.Sentence(result)],
-            Caveats = samples.GroupBy(one => one.Condition)
+            Evidence = [During(result, samples)],
+            Reasons = [ComparedAtWorst(result, samples), ShortRuns.Sentence(result)],
+            Assumptions = samples.GroupBy(one => one.Condition)
                 .Select(same => ("period", (Prose?)Times(result, [.. same]))),
         };
     }

@@ -25,17 +25,17 @@ internal static class RareCauseClaims
         if (result.Screening is not null) return new OrderingRiskText(result).Of();
         DivergenceResult first = result.Samples[0].Result;
         string[] strategies = [.. result.Risks.Select(risk => risk.Strategy).Distinct()];
-        return new Claims(Topic.Study)
+        return new Claims
         {
-            Conclusion = Answer(result, strategies),
+            Verdict = [Answer(result, strategies)],
             Size = $"{NetworkText.Size(first)}, "
                 + (strategies.Length > 1 ? Invariant($"{strategies.Length} strategies, ") : "")
                 + Joined(result.Samples.Select(sample =>
                     $"{Count(sample.Runs.DistinctBy(run => run.Seed).Count(), "seed")} "
                     + Where(result, sample.Stratum)), "and") + CompressionText.Size(first),
-            Provisos = Precision(result).Select(text => ("seeds", (Prose?)text)),
-            Explanations = [.. WithoutCause(result, strategies)],
-            Details = [.. OtherCauses(result)],
+            Assumptions = Precision(result).Select(text => ("seeds", (Prose?)text)),
+            Details = [.. WithoutCause(result, strategies)],
+            Evidence = [.. OtherCauses(result)],
             Key = result.Risks.Count == 0 ? null : Key(result, strategies),
             Tables = [.. Enum.GetValues<Stratum>().Where(stratum => result.Risks.Any(risk => risk.Stratum == stratum))
                 .Select(stratum => Table(result, stratum, strategies))],

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 
@@ -20,40 +21,55 @@ internal sealed class Readout(ScenarioResult result, Decision decision)
     public bool NeedsSeeds => leads.SelectMany(lead => lead.Ties)
         .Any(tie => tie is { Verdict: Claim.Undecided or Claim.Identical, IsEqual: false, CannotDiffer: false });
 
-    /// <summary>Adds the lines to a study's other claims.</summary>
-    /// <param name="isInFlowGo">Whether the decision is only among the sets that flow-go has.</param>
-    public Claims AddedTo(Claims claims, bool isInFlowGo = false)
+    /// <summary>Whether the decision is only among the sets that flow-go has.</summary>
+    public bool IsInFlowGo { get; init; }
+
+    /// <param name="drawbacks">What speaks against the leaders; null for nothing.</param>
+    public Claims Write(Prose? drawbacks = null)
     {
         var counts = DivergenceCounts.Of(result, Names);
-        DecisionLine verdict = new(result, decision, Names) { IsInFlowGo = isInFlowGo };
-        LeaderGains gains = new(result, decision) { Counted = counts?.ToldProblems ?? [] };
-        if (AnswerForm.IsOfOutcomes(result))
-        {
-            // The outcomes have the counts.
-            return claims with { Details = [IsImpliedBy(counts) ? null : verdict.Text(), .. gains.Lists(Names)] };
-        }
-
-        List<Prose> lines = [];
+        List<Prose?> lines = [];
         if (ReadoutLeads.CountsRuns(result))
-            lines.Add(counts?.Text() ?? DivergenceText.Conclusion(ArmText.ByLabel(result)));
+            lines.Add(counts?.Text() ?? DivergenceText.Conclusion(UpgradeEvidence.ByLabel(result)));
+
         // Without a divergence, only the calculated risk says how often to expect one.
-        if (counts is null)
-            lines.AddRange(result.Decides.Select(new ReadoutCounts(result, Names).CalculatedRisk).OfType<Prose>());
-        if (!IsImpliedBy(counts)) lines.Add(verdict.Text());
-        return claims with
+        if (counts is null) lines.AddRange(result.Decides.Select(new ReadoutCounts(result, Names).CalculatedRisk));
+        if (!IsImpliedBy(counts))
+            lines.Add(new DecisionLine(result, decision, Names) { IsInFlowGo = IsInFlowGo }.Text());
+        LeaderGains gains = new(result, decision) { Counted = counts?.ToldProblems ?? [] };
+        return new Claims
         {
-            Conclusion = lines[0],
-            Qualifiers = lines.Skip(1),
-            Evidence = CollectEvidence(gains),
-            Details = [.. ListExcluded(result, decision, Names)],
-            Praised = [.. claims.Praised, .. gains.Praised],
-            ToldProblems = gains.Counted,
+            Verdict = lines,
+            Evidence = [.. CollectEvidence(gains), drawbacks, .. ListExcluded(result, decision, Names)],
+            Counted = [.. gains.Counted, .. ReadoutLeads.CountsRuns(result) ? ["divergence"] : (string[])[]],
         };
     }
 
-    /// <summary>The same lines, for an answer that has another conclusion.</summary>
-    public Prose Text(bool hasLimits = true) => Prose.Join("\n", AddedTo(new Claims(Topic.Study)).All
-        .Where(claim => hasLimits || claim.Rank is not ClaimRank.Detail).Select(claim => claim.Content));
+    /// <summary>The decision among the sets that flow-go has, if another leads; otherwise null.</summary>
+    public string? NameBestInFlowGo()
+    {
+        if (result.BestInFlowGo is not { Ranking: [{ Place: var place }, ..] } present) return null;
+        if ((NeedsSeeds && !HasVerdict) || place is SetPlace.MissingRuns or SetPlace.LimitUnconfirmed) return null;
+        return place <= SetPlace.Unbeaten && NameChoiceOfHarms(present) is { } choice
+            ? $"{DecisionLine.InFlowGo}{choice}."
+            : new DecisionLine(result, present, Names) { IsInFlowGo = true }.Text();
+    }
+
+    /// <summary>Names the two harms between which users must choose, if a set leads only because the incorrect seals
+    /// of a rival rule that out, and is significantly worse than the rival otherwise; null if not.</summary>
+    private string? NameChoiceOfHarms(Decision present)
+    {
+        string leader = present.Ranking[0].Set;
+        IReadOnlyList<string> ruledOut = present.At(SetPlace.SealsIncorrectly);
+        Contrast? loss = result.Verdicts.Concat(result.Verdicts.Select(one => one.Reversed))
+            .Where(one => one.Set == leader && ruledOut.Contains(one.Reference))
+            .Where(one => one.IsCost && result.RankingMetrics.Contains(one.Metric))
+            .MaxBy(one => one.Size);
+        if (loss is null) return null;
+        string harm = loss.Metric == WindowMetrics.Halted.Name ? "halts more often"
+            : $"is worse in {result.Labelled(loss.Metric).Called}";
+        return $"incorrect seals rule out {loss.Reference}, but {leader} {harm}";
+    }
 
     /// <summary>The values behind the decision. Without limits, a swept parameter has its whole curve.</summary>
     private IEnumerable<Prose> CollectEvidence(LeaderGains gains)

@@ -18,7 +18,7 @@ internal sealed class ReadoutCounts(ScenarioResult result, ReadoutNames names)
         .Where(tally => TextOf(tally).IsComplete && !IsZero(tally)).Select(tally => tally.Code).OfType<string>()];
 
     /// <summary>Null unless Results has the metric as a count.</summary>
-    public Tally? TallyOf(string metric) => result.Subject.IsOfUpgrade() ? Tally.Of(metric) : null;
+    public Tally? TallyOf(string metric) => result.Divergence is null ? null : Tally.Of(metric);
 
     /// <summary>The count of the only set; null if the sentence on a problem has to give them.</summary>
     public Prose? Of(Tally tally)

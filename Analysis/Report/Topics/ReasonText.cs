@@ -9,12 +9,11 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The Answer's line of reason, if the runs record one.</summary>
 internal static class ReasonText
 {
-    public static Claims? Describe(ScenarioResult result) =>
-        AnswerForm.IsOfOutcomes(result) ? null : new(Topic.Reason)
-        {
-            Details = [(ReadoutLeads.IsAboutDivergence(result) ? WhyNodesDiverged(result) : null)
-                ?? WhyOneRecoversSooner(result)],
-        };
+    public static Claims Describe(ScenarioResult result)
+    {
+        bool tellsDivergence = result.AsksVerdict ? ReadoutLeads.IsAboutDivergence(result) : result.Divergence is not null;
+        return new() { Reasons = [(tellsDivergence ? WhyNodesDiverged(result) : null) ?? WhyOneRecoversSooner(result)] };
+    }
 
     /// <summary>A median overshoot as the Answer and its picture give it.</summary>
     public static Prose Overshoot(SetRecovery set) =>
@@ -30,7 +29,7 @@ internal static class ReasonText
             + Prose.Say($"{Overshoot(reason.First)}, vs {Overshoot(reason.Later)}.");
     }
 
-    public static Prose? WhyNodesDiverged(ScenarioResult result)
+    private static Prose? WhyNodesDiverged(ScenarioResult result)
     {
         DivergenceResult rates = result.Divergence!;
         CommonestCause[][] alike = [.. CommonestCause.BySet(rates).GroupBy(one => (one.Cause, one.Role))

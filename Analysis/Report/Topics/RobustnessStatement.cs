@@ -12,38 +12,39 @@ internal static class RobustnessStatement
     public static Claims Of(ScenarioResult result, ScenarioResult marked)
     {
         RobustnessResult robustness = result.Robustness!;
-        Claims claims = new(Topic.Study)
+        Claims claims = new()
         {
             Size = $"{NetworkText.Size(result)}, {Count(result.Sets.Count, "set")} x "
                 + $"{Count(robustness.DistinctCases, "case")} x {Count(result.Seeds, "seed")}",
             Tables = [.. Tables(robustness)],
+            Key = Tables(robustness).FirstOrDefault(),
         };
         if (result.Unchanged.NoSetCanDiffer) return claims;
 
         claims = claims with
         {
             Drawbacks = DrawbackText.Lines(result, result.Drawbacks),
-            Caveats =
-            [
-                .. SensitivityStatement.NotVaried(robustness.NotVaried, robustness.Unfit),
-                ContrastText.Evidence(null, result.Seeds),
-            ],
+            Assumptions = SensitivityStatement.NotVaried(robustness.NotVaried, robustness.Unfit),
             Notes = ["A case is a condition with one model variant. A set loses a case if another beats it there, or "
                 + "it breaks a limit or halts."],
         };
         if (result.HasUntestedSet) return claims;
         string[] losers = robustness.Unbeaten.Count == 0 ? [] : [.. robustness.Tested.Except(robustness.Unbeaten)];
         Prose? assumed = result.Decision is not { } decision ? null
-            : Say($"With the assumed model: {new Readout(result, decision).Text()}");
-
-        return claims with
+            : "With the assumed model: "
+                + Join("\n", new Readout(result, decision).Write().List().Select(claim => claim.Content));
+        return claims + new Claims
         {
-            Conclusion = result.Unchanged.NoSetDiffers && robustness.Unbeaten.Count > 0 ? null
-                : UnchangedText.Untested(result) ?? Answer(marked, robustness.Unbeaten.All(result.MayBeBest)),
+            Verdict = [result.Unchanged.NoSetDiffers && robustness.Unbeaten.Count > 0 ? null
+                : UnchangedText.Untested(result) ?? Answer(marked, robustness.Unbeaten.All(result.MayBeBest))],
             Favoured = robustness.Robust,
-            Provisos = [DecisionText.DefaultMetric(result)],
-            Details = losers.Select(set => Say($"{set} {CountLosses(robustness, set, hasValues: false)}.")),
-            Explanations = [assumed, .. losers.Select(set => Say($"{set} {CountLosses(robustness, set)}."))],
+            Assumptions = [DecisionText.DefaultMetric(result)],
+            Evidence =
+            [
+                result.Drawbacks is [] ? null : new DrawbackSummary(result).Text(),
+                .. losers.Select(set => Say($"{set} {CountLosses(robustness, set, hasValues: false)}.")),
+            ],
+            Details = [assumed, .. losers.Select(set => Say($"{set} {CountLosses(robustness, set)}."))],
         };
     }
 

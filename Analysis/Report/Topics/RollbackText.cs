@@ -14,11 +14,10 @@ internal static class RollbackText
     {
         IReadOnlyList<DivergenceArm> arms = result.Divergence?.Arms ?? [];
         Tally[] all = [.. arms.Select(Tally.Of).Where(tally => tally.Runs > 0).OrderByDescending(tally => tally.Runs)];
-        return new Claims(Topic.Divergence)
+        return new Claims
         {
-            MayLead = false,
-            Details = [.. all.Take(1).Select(tally => Warning(tally.Arm, isNamed: arms.Count > 1))],
-            Minor = [.. all.Select(tally => Counts(tally, isNamed: arms.Count > 1))],
+            Reasons = [.. all.Take(1).Select(tally => Warning(tally.Arm, isNamed: arms.Count > 1))],
+            Details = [.. all.Select(tally => Counts(tally, isNamed: arms.Count > 1))],
         };
     }
 

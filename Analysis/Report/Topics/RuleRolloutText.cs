@@ -19,20 +19,19 @@ internal static class RuleRolloutText
         if (result.RuleRollouts is not { } all) return null;
         RuleRollout[] rolling = [.. all.Where(one => one.IsNodeByNode)];
         Claims claims =
-            new(Topic.Rules) { Caveats = [("messages", rolling.Any(one => one.AddsMessage) ? UnknownMessage : null)] };
+            new() { Assumptions = [("messages", rolling.Any(one => one.AddsMessage) ? UnknownMessage : null)] };
         if (!result.Subject.IsOfUpgrade() || rolling.Length > 1 || all.Count > rolling.Length + 1)
-            return claims with { Details = [.. all.Select(Told)], Values = Disputes(all) };
+            return claims with { Reasons = [.. all.Select(Told)], Values = Disputes(all) };
         RuleRollout first = rolling.FirstOrDefault(all[0]);
         claims = claims with
         {
-            Conclusion = Verdict(result, first),
+            Verdict = [Verdict(result, first)],
             Favoured = [first.Set],
-            DependsOnSeeds = all.Any(one => one.RunsWithDispute == 0 || one.RunsWithHalt == 0),
-            Details = [.. all.Where(one => one != first).Select(Told)],
+            Evidence = [.. all.Where(one => one != first).Select(Told)],
         };
         if (!AsksOnlyThis(result)) return claims with { Values = Disputes(all) };
         SummaryTable table = Table(all);
-        return claims with { Tables = [table], Key = table, Caveats = [ContrastText.Evidence(null, first.Runs)] };
+        return claims with { Tables = [table], Key = table };
 
         string Told(RuleRollout one) => one.RunsWithHalt > 0 ? $"{one.Set}: {Verdict(result, one)}"
             : $"{one.Set}: {Verdict(result, one)[..^1]}{SymptomText.Beside(result, one.Set)}.";

@@ -17,19 +17,18 @@ internal static class SensitivityStatement
         SensitivityAnswer[] answers = InOrder(sensitivity);
         int tested = answers[0].Variants.Count(one => !one.IsUntested);
         bool leads = !InputStatement.Leads(result);
-        Claims claims = new(Topic.Study)
+        Claims claims = new()
         {
-            MayLead = leads,
             Size = $"{NetworkText.Size(result)}, {Count(result.Sets.Count, "set")} x "
                 + $"{Count(tested + 1, "model variant")} x {Count(result.Seeds, "seed")}",
             Tables = [.. answers.Select(Table)],
+            Key = Table(answers[0]),
         };
         if (result.Unchanged.NoSetCanDiffer) return claims;
 
         claims = claims with
         {
-            Caveats =
-                [.. NotVaried(sensitivity.NotVaried, sensitivity.Unfit), ContrastText.Evidence(null, result.Seeds)],
+            Assumptions = NotVaried(sensitivity.NotVaried, sensitivity.Unfit),
             Notes =
             [
                 (result.Arms.Count > 0 ? "Shift: the mean of the per-seed changes from the assumed model."
@@ -45,17 +44,17 @@ internal static class SensitivityStatement
 
         return claims with
         {
-            Conclusion = (leads ? "" : "Among the simulated variants: ")
-                + (UnchangedText.Untested(result) ?? Answer(InOrder(marked.Sensitivity!.Without(result.Unchanged))[0])),
+            Verdict = [(leads ? "" : "Among the simulated variants: ") + (UnchangedText.Untested(result)
+                ?? Answer(InOrder(marked.Sensitivity!.Without(result.Unchanged))[0]))],
             Favoured = answers[0].Reference is not { } reference ? []
                 : [answers[0].Assumed.Verdict is Claim.Worse ? reference : answers[0].Set],
-            Details =
+            Evidence =
             [
                 leads ? Values(answers[0]) : null, .. Details(answers[0]),
                 .. result.Unchanged.NoVariantDiffers ? [] : answers.Skip(1).Select(Answer),
                 .. Winners(result, sensitivity),
             ],
-            Explanations = [leads ? null : Values(answers[0]), .. answers.Select(Spread)],
+            Details = [leads ? null : Values(answers[0]), .. answers.Select(Spread)],
         };
     }
 

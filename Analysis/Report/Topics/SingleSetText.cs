@@ -12,15 +12,46 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The summary of a scenario with one parameter set.</summary>
 internal static class SingleSetText
 {
-    public static Claims Of(ScenarioResult result) => new(Topic.Study)
+    public static Claims Of(ScenarioResult result) => result.Subject.IsOfUpgrade() ? DescribeRisks(result) : new()
     {
-        Conclusion = Halts(result) ?? AfterHalt(result) ?? Limits(result) ?? Value(result),
-        ToldProblems = Halts(result) is null ? [] : [Harm.Halt.Code],
-        DependsOnSeeds = Halts(result) is not null,
-        Sequels = OtherValues(result),
-        Caveats = [ContrastText.Evidence(null, result.Seeds)],
-        Tables = [ResultBlocks.Details(result)],
+        Verdict = [AfterHalt(result) ?? Limits(result) ?? Value(result), .. OtherValues(result)],
     };
+
+    /// <summary>How often an upgrade's nodes diverged, or its downtime, and the other deciding metrics.</summary>
+    private static Claims DescribeRisks(ScenarioResult result)
+    {
+        DivergenceResult rates = result.Divergence!;
+        ReadoutCounts counts = new(result, new ReadoutNames(result));
+        bool hasTable = result is { Downtime: null, HaltRisk: null, Runs: > 1 };
+        Prose?[] values = !hasTable ? [] : [.. result.Decides.Where(IsUntold).Select(metric =>
+            counts.TallyOf(metric) is { } tally ? counts.Of(tally) : Mean(result, metric))];
+        bool showsNodes = result is { Subject: AnswerSubject.Risk, HaltRisk: null }
+            && ShownMetrics.OfUpgrade(result).Any(ShownMetrics.IsOfNodes);
+        Prose divergence = !showsNodes && counts.HasDivergence ? FrequencyText.Of(rates)
+            : DivergenceText.Conclusion(rates);
+        Prose? downtime = new DowntimeText(result).OfOneArm() ?? RecoveryText.Answer(rates);
+        return new Claims
+        {
+            Verdict = !ReadoutLeads.CountsRuns(result) ? [.. values, downtime, divergence]
+                : [downtime, divergence, .. values, .. result.Decides.Where(_ => hasTable).Select(counts.CalculatedRisk)],
+            Counted = ["divergence", .. hasTable ? counts.Codes : []],
+        };
+
+        bool IsUntold(string metric) => !ShownMetrics.IsOfNodes(metric) && metric != Tally.DivergedRuns.Metric
+            && !(metric == WindowMetrics.Downtime.Name && RecoveryText.Answer(rates) is not null);
+    }
+
+    private static Prose Mean(ScenarioResult result, string metric)
+    {
+        ResultCells cells = new(result);
+        var values = result.Conditions.ToLookup(condition => cells.Words(metric, result.Sets[0], condition));
+        Prose each = values.Count == 1 && result.Conditions.Count > 1 ? values.First().Key + " under every condition"
+            : Joined(values.SelectMany(same => same, (same, name) => same.Key + MetricFormatter.Under(name, result)),
+                "and");
+        string mean = result.Find(metric, result.Sets[0])?.Estimate?.Statistic is Statistic.Mean ? ", on average" : "";
+        string name = MetricFormatter.Capitalized(result.Labelled(metric).Called);
+        return $"{name}{PeriodText.Over(result, metric)}{mean}: {each}.";
+    }
 
     /// <summary>
     /// The report's conclusion on the limits, or null. A broken limit is always stated. Met or unconfirmed limits are
@@ -57,21 +88,13 @@ internal static class SingleSetText
             : MetricFormatter.Capitalized(value);
     }
 
-    /// <summary>The count of halts, if that is the first thing that the scenario asks; otherwise null.</summary>
-    private static Prose? Halts(ScenarioResult result)
-    {
-        if (result is not { PrimaryMetrics: [var metric, ..], Limits: [], Divergence: not null }) return null;
-        ReadoutCounts counts = new(result, new ReadoutNames(result));
-        return metric == WindowMetrics.Halted.Name ? counts.Of(Tally.Of(metric)!) : null;
-    }
-
     private static Prose Value(ScenarioResult result) =>
         MainOf(result) is { } main ? Value(result, main) : "No headline metric was measured.";
 
     /// <summary>The primary metrics that the conclusion leaves out, unless a halt cut their values short.</summary>
     private static IEnumerable<Prose> OtherValues(ScenarioResult result)
     {
-        if ((Halts(result) ?? AfterHalt(result)) is not null || result.HasDefaultMetric) return [];
+        if (AfterHalt(result) is not null || result.HasDefaultMetric) return [];
         string? told = Limits(result) is null ? MainOf(result)?.Metric : null;
         IEnumerable<string> metrics = IsReached(result) ? result.Decides : result.PrimaryMetrics;
         return metrics.Where(metric => metric != told && !IsUnreached(result, metric))

@@ -86,15 +86,14 @@ internal sealed class StageBudget
         if (All(result, budgets, null) is not [var first, ..] conditions)
         {
             return budgets.All(one => one.IsStored) ? null
-                : new Claims(Topic.Budget) { Notes = [$"The time to seal by stage is {SymptomText.NotStored}."] };
+                : new Claims { Notes = [$"The time to seal by stage is {SymptomText.NotStored}."] };
         }
 
         bool isCompared = IsAsked(result) || result is { HasDefaultMetric: true, Subject: AnswerSubject.Metrics };
         SummaryTable[] tables = [.. conditions.Select(one => one.Table(one.all))];
-        return new Claims(Topic.Budget)
+        return new Claims
         {
-            MayLead = false,
-            Explanations = [isCompared ? first.Sentence() : null],
+            Details = [isCompared ? first.Sentence() : null],
             Tables = [.. tables[..^1], tables[^1] with { Notes = [.. first.Notes(first.all.Length)] }],
         };
     }

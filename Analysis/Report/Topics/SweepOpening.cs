@@ -11,11 +11,7 @@ internal static class SweepOpening
         LimitRange range = new(result);
         if (!range.Applies) return null;
         IEnumerable<Prose?> costs = (result.Sweep?.Thresholds ?? []).Select(new DrawbackSummary(result).AtThreshold);
-        return new Claims(Topic.Sweep)
-        {
-            MayLead = false,
-            Opening = Prose.Join("\n", costs.OfType<Prose>().Prepend(range.Text())),
-        };
+        return new Claims { Verdict = [Prose.Join("\n", costs.OfType<Prose>().Prepend(range.Text()))] };
     }
 
     /// <summary>Null unless a leading value of a parameter is the lowest or the highest.</summary>

@@ -5,46 +5,13 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The symptoms that precede the conclusion in result.json, and what limits the counts of symptoms.</summary>
+/// <summary>What limits the counts of symptoms.</summary>
 internal static class SymptomClaims
 {
-    /// <summary>The symptoms of the favoured sets, and those that all sets have. Only result.json has these claims.
-    /// </summary>
-    /// <param name="favoured">The sets that the conclusion speaks well of. Without any, it speaks of all.</param>
-    public static IEnumerable<AnswerClaim> Leading(
-        ScenarioResult result, Diagnostic[] all, IReadOnlyList<string> favoured)
-    {
-        foreach (Diagnostic one in ProblemRows.InOrder(all))
-        {
-            if (one.Severity is FindingSeverity.Error || one.Rule.Symptom is null) continue;
-            if (result.Sets.Count > 1 && one.Occurrences.All(found => found.IsConsequence)) continue;
-            if (result.Runs > 1 && one.Occurrences.All(found => found.FollowsDivergence)) continue;
-            string[] sets = SetsOf(one.Occurrences);
-
-            // A leader's count alone would hide that its rival has more.
-            bool isOfAll = favoured.Count == 0 || sets.Length == result.Sets.Count
-                || (one.Occurrences.Count < Strings.MostNamedSets
-                    && sets.Intersect(favoured).Any());
-            Occurrence[] own = [.. one.Occurrences.Where(found => !found.IsTrendOnly
-                && (isOfAll || favoured.Contains(found.Scope.Set)))];
-            if (own is []) continue;
-            Prose sentence = one.Of(own, result, isShort: true).Content;
-            yield return InData(ClaimRank.Symptom, sentence, one.Code, own);
-        }
-    }
-
-    /// <summary>The codes and sets of the findings that other sentences tell without them, likewise.</summary>
-    public static IEnumerable<AnswerClaim> Untold(ScenarioResult result, Diagnostic[] all, bool tellsOutcomes) =>
-        from finding in all
-        where finding.Code is FindingCatalogue.MissedExpectation || (tellsOutcomes && GravestProblems.IsHarm(finding))
-        select InData(ClaimRank.Note, finding.Content, finding.Code, ProblemScopes.BySet(result, finding).Occurrences);
-
     /// <summary>Planned pauses, and the limits of compression.</summary>
-    public static Claims Of(ScenarioResult result) => new(Topic.Symptoms)
+    public static Claims Of(ScenarioResult result) => new()
     {
-        MayLead = false,
-        Alternatives = [Alternative(result)],
-        Provisos = [("pause", Planned(result)), ("time", Understated(result))],
+        Assumptions = [("pause", Planned(result)), ("time", Understated(result))],
     };
 
     /// <summary>Says how to measure the stalls that compression may shorten or hide, on the run that needs it most.
@@ -73,24 +40,8 @@ internal static class SymptomClaims
                 + FormattableString.Invariant($"--seed {key.Seed}");
     }
 
-    /// <summary>Names the first set without avoidable symptoms, if the leader has some.</summary>
-    private static string? Alternative(ScenarioResult result) =>
-        result is { Tune: null, Decision: { Outcome: DecisionOutcome.Winner, Leader: { } leader } decision }
-        && !result.MayBeBest(leader)
-        && decision.Ranking.FirstOrDefault(one => one.IsEligible && result.MayBeBest(one.Set)) is { Set: var other }
-            ? $"{other} is the next choice if you cannot accept the problem of {leader} ("
-                + result.AvoidableSymptomsOf(leader).Select(one => SymptomText.Noun(one.Symptom))
-                    .FirstOrDefault(result.LosesMore(leader) ? "lost transactions" : "an exceeded uplink") + ")."
-            : null;
-
     /// <summary>Null without a planned pause of over a minute.</summary>
     private static string? Planned(ScenarioResult result) =>
         result.Samples.SelectMany(sample => sample.Runs).All(run => Symptoms.PlannedPause(run) is null) ? null
             : "A planned pause counts as no symptom.";
-
-    private static AnswerClaim InData(ClaimRank rank, Prose sentence, string code, IEnumerable<Occurrence> found) =>
-        new(Topic.Symptoms, rank, sentence) { Place = ClaimPlace.Data, Code = code, Sets = SetsOf(found) };
-
-    private static string[] SetsOf(IEnumerable<Occurrence> found) =>
-        [.. found.Select(one => one.Scope.Set).OfType<string>().Distinct()];
 }

@@ -13,19 +13,16 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 {
     public Claims Of()
     {
-        Claims claims = new(Topic.Study)
+        Claims claims = new()
         {
             Tables = [.. Values(), .. result.Estimates.Count > 0 ? [ResultBlocks.Details(result)] : (SummaryTable[])[]],
         };
         if (result.Unchanged.NoSetCanDiffer) return claims;
 
-        Contrast? gain = tune.Overall.VersusToday.FirstOrDefault(aim => aim.IsGain);
         claims = claims with
         {
-            DependsOnSeeds = IsLimitedBySeeds(gain),
-            Caveats = [.. Advised.SelectMany(Fragility).Select(text => ("robustness", (Prose?)text)),
-                .. RangeEnds().Select(text => ("search", (Prose?)text)),
-                Evidence(gain, result.Seeds)],
+            Assumptions = [.. Advised.SelectMany(Fragility).Select(text => ("robustness", (Prose?)text)),
+                .. RangeEnds().Select(text => ("search", (Prose?)text))],
             Drawbacks =
                 [.. DrawbackText.Lines(result, result.Drawbacks), .. tune.Chosen.SelectMany(Fragility)],
             Notes =
@@ -37,13 +34,13 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         if (result.HasUntestedSet) return claims;
 
         string? advised = tune.Overall.Set ?? ReadoutLeads.RecommendedByTune(result);
-        return claims with
+        return claims + new Claims
         {
-            Conclusion = Answer(),
+            Verdict = [Answer()],
             Favoured = [.. new[] { advised, Stopgap }.OfType<string>()],
-            Details = Details(),
-            Provisos = [DecisionText.DefaultMetric(result)],
-            Minor =
+            Evidence = [.. Details(), result.Drawbacks is [] ? null : new DrawbackSummary(result).Text()],
+            Assumptions = [DecisionText.DefaultMetric(result)],
+            Details =
             [
                 .. Standing(tune.Overall), .. NamesFlagsOnly && tune.FlagsOnly is { } flags ? Standing(flags) : [],
                 .. LimitText.Exclusions(result, tune.Overall.Decision.Ranking),

@@ -11,10 +11,10 @@ internal static class UnchangedText
     {
         string[] builtIn =
             [.. result.Unchanged.Inputs.Where(one => !NoEffectFindings.IsFinding(result, one)).Select(one => one.Name)];
-        return new Claims(Topic.Unchanged)
+        return new Claims
         {
-            Conclusion = Answer(result),
-            Caveats = builtIn is [] ? []
+            Verdict = [Answer(result)],
+            Assumptions = builtIn is [] ? []
                 : [("variants", $"Not tested, as no run changed: {Joined(builtIn, "and")}.")],
         };
     }

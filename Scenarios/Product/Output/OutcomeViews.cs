@@ -20,7 +20,7 @@ internal static class OutcomeViews
                 : null;
 
         /// <inheritdoc cref="AnswerContext.Story"/>
-        public RunStory? Story => outcome.On is not null && AnswerForm.IsStory(outcome.Result)
+        public RunStory? Story => outcome.On is not null && outcome.Result.IsStory
             ? new PlayedRuns(outcome).First?.Story
             : null;
 

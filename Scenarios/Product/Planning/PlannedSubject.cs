@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
@@ -19,15 +20,18 @@ internal sealed class PlannedSubject(Scenario scenario, IReadOnlyList<Scenario> 
             .Where(run => run.Upgrade is not null),
     ];
 
+    /// <remarks>A study and its expansion get the same subject, as it follows from the metrics and the runs.</remarks>
     public AnswerSubject Decide()
     {
-        if (scenario.Arms.Count > 0) return OfStudy();
-        bool hasUpgrade = scenario.Sets.Any(set => (set.Upgrade ?? scenario.Upgrade) is not null);
-        bool namesMetric = scenario.Criteria.Decides.Count + scenario.Limits.Count > 0;
-        return hasUpgrade && !namesMetric ? OfScript() : AnswerSubject.Metrics;
+        if (scenario.Arms.Count > 0) return OfRisks();
+        if (scenario.Sets.All(set => (set.Upgrade ?? scenario.Upgrade) is null)) return AnswerSubject.Metrics;
+        MetricDefinition[] named = [.. scenario.Criteria.Decides.Select(MetricCatalogue.Named),
+            .. scenario.Limits.Select(written => written.Limit.Metric)];
+        if (named is []) return OfScript();
+        return named.Any(metric => metric.IsOfWindow) ? OfRisks() : AnswerSubject.Metrics;
     }
 
-    private AnswerSubject OfStudy()
+    private AnswerSubject OfRisks()
     {
         HashSet<string> primary = new(scenario.Criteria.Decides);
         if (primary.SetEquals(WindowMetrics.PrimaryOfRules)) return AnswerSubject.Rules;
@@ -38,7 +42,7 @@ internal sealed class PlannedSubject(Scenario scenario, IReadOnlyList<Scenario> 
         if (scenario.MeasuresLiveness) return AnswerSubject.Liveness;
 
         // That a single plan makes a change of results safe is itself the answer.
-        return scenario.Arms.Count == 1 && Runs.Any(ChangesResults) ? AnswerSubject.Risk : AnswerSubject.Price;
+        return scenario.Sets.Count == 1 && Runs.Any(ChangesResults) ? AnswerSubject.Risk : AnswerSubject.Price;
     }
 
     private AnswerSubject OfScript()

@@ -26,6 +26,6 @@ public sealed class ConsensusOnlyRolloutTests
             """);
         (int code, string output, string error) = tiny.Run();
         Assert.That(code, Is.Zero, error);
-        Assert.That(output, Does.Match(@"p99\s+finality\s+latency\s+rose").And.Not.Contain("[halt]"));
+        Assert.That(output, Does.Match(@"p99\s+finality\s+latency\s+reached").And.Not.Contain("[halt]"));
     }
 }

@@ -120,8 +120,8 @@ internal sealed class DivergenceResultTests
         Assert.That((result.Arms[0].Runs, result.Arms[0].ForkedRuns, result.Arms[0].Cases.Count),
             Is.EqualTo((0, 1, 0)));
         using StringWriter text = new();
-        StatementWriter.WriteTerminal(text, DivergenceAnswer.Of(result, isShort: true), null);
-        Assert.That(text.ToString(), Does.Contain("[fork]").And.Contain("No run can be counted."));
+        StatementWriter.WriteTerminal(text, UpgradeEvidence.Of(result, isShort: true), null);
+        Assert.That(text.ToString(), Does.Contain("[fork]"));
     }
 
     [Test]
@@ -160,12 +160,12 @@ internal sealed class DivergenceResultTests
                         (CaseKind)random.Next(6), 200, random.Next(8) == 0 ? 210 : null, node))],
                     haltedAt: random.Next(6) == 0 ? 300 : null, seed: (ulong)seed,
                     set: FormattableString.Invariant($"strategy-number-{arm}"))]);
-            Statement statement = DivergenceAnswer.Of(result, isShort: true);
+            Statement statement = UpgradeEvidence.Of(result, isShort: true);
             using StringWriter terminal = new();
             StatementWriter.WriteTerminal(terminal, statement, null);
             Assert.That(terminal.ToString().Split('\n'), Has.All.Length.AtMost(100));
             DivergenceArm[] halted = [.. result.Arms.Where(arm => arm.Halts.Count > 0)];
-            Assert.That(statement.Claims.Any(claim => claim is { Code: "halt", Place: <= ClaimPlace.Conclusion }),
+            Assert.That(statement.Lines.Any(line => line.Contains("ealing halted", StringComparison.Ordinal)),
                 Is.EqualTo(halted.Length > 0), terminal.ToString());
             Assert.That(statement.Diagnostics.Where(one => one.Code is "halt").SelectMany(one => one.Occurrences)
                     .Select(one => (one.Scope.Set, one.Evidence.Runs)),

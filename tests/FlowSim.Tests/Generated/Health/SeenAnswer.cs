@@ -41,11 +41,11 @@ internal sealed class SeenAnswer
     public SeenAnswer(PageAnswer parts, JsonElement result)
     {
         this.parts = parts;
-        JsonElement[] conclusions = [.. result.Items("claims").Where(claim => claim.Text("rank") is "conclusion")];
+        JsonElement[] conclusions = [.. result.Items("claims").Where(claim => claim.Text("section") is "verdict")];
         conclusion = string.Join(' ', conclusions.Select(claim => claim.Text("sentence")));
         Favoured = [.. conclusions.SelectMany(claim => claim.Texts("sets"))];
-        Alarms = string.Join(' ', result.Items("claims").Where(claim => claim.At("code") is not null)
-            .Select(claim => claim.Text("sentence")!).Where(Answer.Contains));
+        Alarms = string.Join(' ', result.Items("claims").Where(claim => claim.Text("section") is "outcomes")
+            .Select(claim => claim.Text("sentence")!));
     }
 
     public string Answer => string.Join(' ', parts.Answer);

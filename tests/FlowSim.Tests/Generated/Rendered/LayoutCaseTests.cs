@@ -222,7 +222,7 @@ public sealed class LayoutCaseTests
             "expect: [{ metric: wait-to-finality-p50, min: 2.4 }]");
 
         Assert.That(answer.Result.Decision!.Winners, Is.EqualTo((string[])["fast"]));
-        Assert.That(answer.Result.Claims.Single(claim => claim.Code is "missed-expectation").Sets, Has.Member("fast"));
+        Assert.That(answer.Parts.Answer, Has.One.Match("^Not as expected: .* with fast"));
     }
 
     [Test]
@@ -235,7 +235,7 @@ public sealed class LayoutCaseTests
 
         Assert.That(Cells(answer, "violation"), Is.EqualTo((string[])["0", "2", "0", "2"]));
         Assert.That(answer.Parts.Problems!.Notes, Has.None.Contains("fast"));
-        Assert.That(answer.Result.Claims.Select(claim => claim.Code), Has.Member("violation"));
+        Assert.That(answer.Parts.Answer, Has.One.Match("nodes were faulty").IgnoreCase);
     }
 
     private static Answered Run(params string[] keys) => Answered.Of(AnyStudy.FileOf(keys));

@@ -24,11 +24,9 @@ internal sealed class ProblemCounts(RenderedStudy study)
     /// <summary>The code at the end of a row; empty for none.</summary>
     public static string CodeIn(string label) => Pattern(@"\[([a-z-]+)\]$").Match(label).Groups[1].Value;
 
-    /// <summary>Problems with a row for each finding, and with the cells that a single run leaves out.</summary>
+    /// <summary>Problems with a row for each finding.</summary>
     public static KeyTable Upright(KeyTable table)
     {
-        if (table is { Columns: [], Rows: [_, ..] })
-            return table with { Columns = [new KeyColumn("", [.. table.Rows.Select(_ => new KeyCell(""))])] };
         return !IsSwapped(table) ? table : table with
         {
             Rows = [.. table.Columns.Select(column => new KeyRow(Pattern($"^{Part}").Replace(column.Heading, ""))
@@ -189,7 +187,7 @@ internal sealed class ProblemCounts(RenderedStudy study)
         {
             Match cell = Pattern(@"^≥?(?<n>\d+) of (?<m>\d+)$").Match(column.Cells[at].Text switch
             {
-                "" => "1 of 1",
+                "yes" => "1 of 1",
                 var text => text,
             });
             return (cell.Whole("n"), cell.Whole("m"));

@@ -41,7 +41,7 @@ public sealed class ShellTests
     {
         Statement statement = new()
         {
-            Claims = [new AnswerClaim(Topic.Study, ClaimRank.Conclusion, "better, or worse?")],
+            Claims = [new AnswerClaim(Section.Verdict, "better, or worse?")],
             Diagnostics = [new Diagnostic("", FindingSeverity.Error, "HALT  a")],
             Tables = [new SummaryTable("", ["", "b"], [["worse", "x"], ["a", "worse"]], []) { Tones = [Tone.Good] }],
         };

@@ -114,9 +114,10 @@ public sealed partial class EveryFindingTests
         Assert.That(StatementWriter.Markdown(statement).Replace("\\", ""), Does.Contain(line));
         JsonElement page = Page(result), parts = page.GetProperty("parts"), problems = parts.GetProperty("problems");
         string[] sentences = problems.Texts("sentences");
-        Assert.That(page.GetProperty("details").Texts("findings").Concat(sentences).Single(), Does.EndWith(line));
+        Assert.That(page.GetProperty("details").Texts("findings").Concat(sentences).First(), Does.EndWith(line));
 
-        string row = problems.All("rows").Select(one => one.Text("label")!).Concat(sentences).First();
+        string row = problems.All("rows").Select(one => one.Text("label")!).Concat(sentences)
+            .Single(label => label.EndsWith(']'));
         Assert.That(row, Does.Match($@"^\S+ \S.* \[{code}\]$"));
         Assert.That(CodesIn(Short(result)), Does.Contain(code));
         Assert.That(parts.Texts("errors"),

@@ -139,7 +139,7 @@ public sealed class FirstSentenceTests
             Set("b", (P50, 2), (EndError, 0.2))));
         result = result with { Expectations = [new ExpectationResult(EndError, null, -1, 1, 20, 0)] };
         Assert.That(ResultText.Of(result).Answer,
-            Does.StartWith("The expectation is met. The sets differ most in median finality"));
+            Does.StartWith("The expectation is met. Median finality latency was longest with a."));
         ResultProblem miss = new(ProblemKind.ExpectationMissed, 3, 10)
         { Set = "b", Metric = EndError, Min = -1, Max = 1, Value = 4 };
         Assert.That(ResultText.Of(result with { Problems = [miss] }).Answer,
@@ -154,7 +154,7 @@ public sealed class FirstSentenceTests
         Assert.That(Said(Judged([], runs) with
         {
             Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)]),
-        }).Answer, Is.EqualTo("Only slow qualifies."));
+        }).Answer, Is.EqualTo("slow meets the limits; fast breaks one."));
     }
 
     [Test]
@@ -163,7 +163,7 @@ public sealed class FirstSentenceTests
         JudgedStudy judged = Study(isInBaseCase) with { Conditions = [new("slow", Study(!isInBaseCase))] };
         string where = isInBaseCase ? "in the base case" : "under condition 'slow'";
         Assert.That(OfArms(judged).Parts.Answer, Has.One.StartWith("safe leads, but has a problem")
-            .And.One.Match($"^Problem: .* in 2 of 20 runs with safe {where}"));
+            .And.One.Match($"^Finalization halted in 2 of 20 runs with safe {where}"));
 
         static JudgedStudy Study(bool halts) => JudgedStudy.Of(
         [

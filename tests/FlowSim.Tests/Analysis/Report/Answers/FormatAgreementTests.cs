@@ -51,7 +51,7 @@ public sealed class FormatAgreementTests
             Wording.Flat(string.Join(' ', Reported.StringsIn(html)))];
         string answer = result.Text("answer")!;
         Assert.That(tiny.PartsShown().Answer, Is.EqualTo(answer.Split('\n')));
-        foreach (JsonElement one in result.All("claims").Where(one => one.Text("rank") is "conclusion" or "qualifier"))
+        foreach (JsonElement one in result.All("claims").Where(one => one.Text("section") is "verdict" or "reasons"))
             Assert.That(texts.Append(Wording.Flat(answer)), Has.All.Contain(Wording.Flat(one.Text("sentence")!)));
         foreach (string label in result.All("problems").Select(problem => Labels[problem.Text("kind")!]))
         {

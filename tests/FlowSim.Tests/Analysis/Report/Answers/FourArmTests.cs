@@ -8,8 +8,8 @@ public sealed class FourArmTests
     private const int Seeds = 20;
     private static readonly string[] Sets = ["a", "b", "c", "d"];
 
-    [TestCase(0, "in 20 of 20 runs with a, and in 2 of 20 runs with d.")]
-    [TestCase(1, "in 20 of 20 runs with a, and in 2 of 20 runs with d, and in 1 of 20 runs with c.")]
+    [TestCase(0, "a: in 20 of 20 runs; d: in 2 of 20 runs.")]
+    [TestCase(1, "a: in 20 of 20 runs; c: in 1 of 20 runs; d: in 2 of 20 runs.")]
     public void Each_arm_has_its_count_of_halts(int haltsOfRival, string expected)
     {
         int[] halts = [Seeds, 0, haltsOfRival, 2];
@@ -26,7 +26,7 @@ public sealed class FourArmTests
                     arm with { RunsHalted = Frequency.OfRuns(Enumerable.Range(0, Seeds).Select(run => run < some)) })],
             },
         };
-        Assert.That(ResultText.Of(result).Parts.Answer, Has.One.Contains(expected));
+        Assert.That(ResultText.Of(result).Answer, Does.Contain(expected));
     }
 
     [Test]

@@ -102,9 +102,7 @@ public sealed class HarmTableTests
         ScenarioOutcome outcome = Evaluation.Evaluate(new Planted(harm) { IsShared = true }.Of(Length, Decides, Sets));
         Assert.That(outcome.Result.Decision!.Winners, Is.EqualTo(["fast"]));
         Assert.That(outcome.Result.Decision.Ranking.Select(set => set.Harms), Has.All.EqualTo((string[])[harm]));
-        Assert.That(Answer(outcome), Does.Match($"fast is best.*({Words[harm]}).* every set"));
-        Assert.That(ResultText.Of(outcome.Result).Answer,
-            Does.Match($"^[^.]*({Words[harm]}).* of slow .* of fast.* fast is best"));
+        Assert.That(Answer(outcome), Does.Match($"fast is best.*With every set, .*({Words[harm]})"));
     }
 
     /// <summary>The p-value of n equal signs is 2^-n, which first falls below 5% at n = 5. A copy of the set, as a

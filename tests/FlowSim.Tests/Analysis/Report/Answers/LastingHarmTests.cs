@@ -12,7 +12,7 @@ public sealed class LastingHarmTests
             [Diverged(3) with { Divergence = new NodeDivergence(At(210), 7) { RepairedAt = At(310) } }, Back(3)];
         Assert.That(ResultText.Of(ResultOf(Run([Diverged(1), Diverged(2), Back(1), .. repaired]))).Details,
             Has.One.Match("in 1 of 1 run, .* stayed diverged").And.One.Contains("did not repair"));
-        Assert.That(RollbackText.Of(ResultOf(Run([Diverged(2), .. repaired]))).All, Is.Empty);
+        Assert.That(RollbackText.Of(ResultOf(Run([Diverged(2), .. repaired]))).List(), Is.Empty);
 
         static DivergenceCase Diverged(int node) => Case(CaseKind.Upgrade, 200, 210, node);
 

@@ -74,8 +74,8 @@ public sealed class LeadingSetTests
         Statement statement = ResultText.Of(result);
         Assert.That(statement.Conclusion, Does.Contain("also beats today").And.Contain(" s with today"));
         Assert.That(statement.Drawbacks, Has.One.Contain("33% more blocks to execute"));
-        foreach (ClaimRank rank in (ClaimRank[])[ClaimRank.Drawback, ClaimRank.Outline])
-            Assert.That(statement.At(rank), Has.One.Match(@"(of|Against) \S+ and \S+: 33% more blocks"));
+        foreach (Section section in (Section[])[Section.Drawbacks, Section.Evidence])
+            Assert.That(statement.ListSentences(section), Has.One.Match(@"(of|Against) \S+ and \S+: 33% more blocks"));
         Assert.That(result.Drawbacks.Select(one => one.Kind), Has.None.EqualTo(DrawbackKind.LargeChange));
     }
 

@@ -29,17 +29,10 @@ public sealed class ShortAnswerTests
     {
         Statement statement = ResultText.Of(result);
         string said = Flat(Printed(result));
-        foreach (AnswerClaim claim in statement.Of(ClaimRank.Conclusion, ClaimRank.Qualifier, ClaimRank.Caveat))
-        {
-            if (!IsLeftToDetails(claim)) Assert.That(said, Does.Contain(Flat(claim.Sentence)));
-        }
+        foreach (AnswerClaim claim in statement.Claims.Where(claim => claim.Section < Section.Details))
+            Assert.That(said, Does.Contain(Flat(claim.Sentence)));
 
         foreach (Diagnostic finding in statement.Diagnostics) Assert.That(said, Does.Contain($"[{finding.Code}]"));
-
-        // The file states it, or no sentence of the Answer depends on the number of seeds.
-        bool IsLeftToDetails(AnswerClaim claim) => claim.Place is ClaimPlace.Details
-            && (result.Premises.Any(one => one.IsStated && Flat(one.Text) == Flat(claim.Sentence))
-                || claim.Sentence == ContrastText.Evidence(null, result.Seeds).Text.Text);
     }
 
     [Test]

@@ -48,8 +48,7 @@ internal static class ShownParts
         foreach ((string label, bool isPart, string place, string cell) in Cells(table))
         {
             if (!isPart) code = CodeIn(label) ?? "";
-            // The count of a single run is left out.
-            Match runs = Regex.Match(cell is "" ? "1 of 1" : cell, @"^≥?[1-9]\d*(?= of )");
+            Match runs = Regex.Match(cell is "yes" ? "1 of 1" : cell, @"^≥?[1-9]\d*(?= of )");
             if (runs.Success && code is not "") yield return new(code, label, isPart, place.Trim(), runs.Value);
         }
     }
@@ -59,10 +58,9 @@ internal static class ShownParts
         .Where(one => one.Label.StartsWith(label, StringComparison.Ordinal))
         .ToDictionary(one => one.Place.Trim(), one => one.Cell);
 
-    /// <summary>The table of one run may have no columns, and one of many sets has a column for each outcome.</summary>
+    /// <summary>A table of many sets has a column for each outcome.</summary>
     private static IEnumerable<(string Label, bool IsPart, string Place, string Cell)> Cells(PageTable table)
     {
-        if (table.Columns is []) return table.Rows.Select(row => (row.Label, row.IsPart, "", ""));
         bool isSwapped = table.Columns.Any(column => Generated.ProblemCounts.IsOutcome(column.Heading));
         return table.Rows.SelectMany(row => table.Columns.Zip(row.Cells, (column, cell) => isSwapped
             ? (column.Heading.TrimStart('…', ' '), column.Heading.StartsWith('…'),

@@ -53,8 +53,7 @@ public sealed class StallCaseTests
     public void A_crash_loop_is_in_the_answer_and_misses_the_expectation()
     {
         ScenarioResult result = Case("crash-loop-is-healthy");
-        Assert.That(result.Claims.TakeWhile(one => one.Rank is ClaimRank.Symptom).Select(one => one.Code),
-            Has.Member("crash-loop"));
+        Assert.That(result.Findings.Select(finding => finding.Code), Has.Member("crash-loop"));
         Assert.That(result.PartsShown().Answer, Has.Some.Contains("crashed"));
         Assert.That(result.PartsShown().LabelsOfProblem("crash-loop"), Has.Some.Contain("bug"));
         Assert.That(result.PartsShown().AffectedBy("crash-loop"), Is.EqualTo(["2"]));

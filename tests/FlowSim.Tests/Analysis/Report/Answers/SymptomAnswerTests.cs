@@ -20,8 +20,7 @@ public sealed class SymptomAnswerTests
     {
         ScenarioResult result = Case(file);
         Statement statement = ResultText.Of(result);
-        Assert.That(statement.Of(ClaimRank.Symptom).Select(one => one.Code), Does.Contain(code));
-        Assert.That(statement.At(ClaimRank.Symptom), Has.Some.Match(words));
+        Assert.That(statement.Diagnostics.Single(finding => finding.Code == code).Text, Does.Match(words));
         PageAnswer answer = result.PartsShown();
         Assert.That(answer.AffectedBy(code), Is.Not.Empty);
         IEnumerable<string> explained = statement.Diagnostics
@@ -40,18 +39,18 @@ public sealed class SymptomAnswerTests
     {
         ScenarioResult result = Case(file);
         Assert.That(result.Decision!.Best, Is.EqualTo(["fast"]));
-        Assert.That(result.Claims[0], Has.Property("Rank").EqualTo(ClaimRank.Symptom));
         Assert.That(result.Claims[0].Sets, Does.Contain("fast"));
         PageAnswer answer = result.PartsShown();
         Assert.That(answer.Answer[0], Does.Match(@"^fast leads, but has a problem that \S+ avoids: \w"));
         Assert.That(answer.Answer, Has.None.Match(@"\b(best|better)\b"));
         Assert.That(answer.AffectedBy(code), Has.Some.StartWith("fast"));
-        Assert.That(ToldIn(ResultText.Of(result)).SelectMany(one => one.Sets), Does.Contain("fast"));
+        Assert.That(ResultText.Of(result).ListSentences(Section.Outcomes), Has.Some.Contain("fast"));
     }
 
     [Test]
     public void Compression_that_may_understate_a_stall_is_named() => Assert.That(
-        ResultText.Of(Case("compressed-back-off")).At(ClaimRank.Detail), Has.One.Contain("'time-compression: 1'"));
+        ResultText.Of(Case("compressed-back-off")).ListSentences(Section.Assumptions),
+        Has.One.Contain("'time-compression: 1'"));
 
     [Test]
     public void Problems_keeps_every_set_with_a_symptom()
@@ -73,8 +72,4 @@ public sealed class SymptomAnswerTests
     }
 
     private static ScenarioResult Case(string name) => Simulate.Yaml(AnswerCases.Text(name)).Scenarios[0];
-
-    /// <summary>The problems that the Answer tells.</summary>
-    private static IEnumerable<AnswerClaim> ToldIn(Statement statement) =>
-        statement.Claims.Where(one => one is { Code: not null, Place: ClaimPlace.Alarm or ClaimPlace.Conclusion });
 }

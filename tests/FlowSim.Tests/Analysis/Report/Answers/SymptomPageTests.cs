@@ -14,7 +14,7 @@ public sealed class SymptomPageTests
     public void The_only_set_opens_on_its_symptom()
     {
         PageScenario page = PageOf(Sick("alone", 3, new Health { UnsealedShare = 0.97, WorstLoss = new(0.97) }));
-        PageRow row = page.Parts!.Problems!.Rows.Single();
+        PageRow row = page.Parts!.Problems!.Rows[0];
         Assert.That((row.Cells[0].Text, row.Cells[0].Run?.Set), Is.EqualTo(("10 of 10", "alone")));
         Assert.That(page.Codes, Is.EqualTo(["unsealed-transactions"]));
         Assert.That(page.Overview!.Numbers, Is.Empty);

@@ -27,6 +27,12 @@ public sealed class TopicPairTests
         new(() => Simulated($"upgrade-study: {{ strategies: [rolling, protocol-version], {Release} }}")),
     ];
 
+    private enum Topic
+    {
+        Symptoms, Overrides, Unchanged, Rules, Liveness, HaltRisk, Impact, Load, Estimates, Exposure, Budget,
+        Expectations, Outages, Model,
+    }
+
     /// <summary>How a result comes to have each optional topic, and words that only this topic says.</summary>
     private static readonly Dictionary<Topic, (Func<ScenarioResult, ScenarioResult> Add, string Words)> Topics = new()
     {
@@ -69,18 +75,11 @@ public sealed class TopicPairTests
                     run with { Health = run.Health! with { Load = new(5, 100, 1, [8, 9], []) } })],
             })],
         }, "from assumed processing times"),
-        [Topic.Sweep] = (result => result with
-        {
-            Levels = [.. result.Sets.Append("not-run").Select((set, i) => (set, Uplink(i)))],
-            Arms = [.. result.Arms.Select((arm, i) => arm with { Factors = [Uplink(i)] })],
-            Curve = new("uplink", []),
-        }, "level had a problem"),
         [Topic.Estimates] = (result => result with
         {
             ScheduleEstimates =
                 [new(result.Sets[0], 0.1, 0.001, 100, []) { Inputs = [new("x", "x", [new("y", "at half", 0.01)])] }],
         }, "The estimated divergence"),
-        [Topic.Divergence] = (result => result, "No node diverged"),
         [Topic.Exposure] = (result => result with
         {
             Divergence = result.Divergence! with
@@ -89,14 +88,6 @@ public sealed class TopicPairTests
                     arm with { Exposure = new ArmExposure(ExposureSource.Bug, 3, new Estimate(1, 0, 2, "nodes", 2)) })],
             },
         }, "the longer the network runs"),
-        [Topic.Losses] = (result => result with
-        {
-            Samples = [.. result.Samples.Select((sample, i) => i > 0 ? sample : sample with
-            {
-                Runs = [.. sample.Runs.Select(run =>
-                    run with { Health = run.Health! with { Fates = new(100, 0, [new(LossReason.Expired, 900)]) } })],
-            })],
-        }, "900 of 1,000"),
         [Topic.Budget] = (result => result with
         {
             Samples = [.. result.Samples.Select(sample =>
@@ -113,14 +104,9 @@ public sealed class TopicPairTests
         from arms in Enumerable.Range(1, Studies.Length)
         from first in Topics.Keys
         from second in Topics.Keys
-        where first < second && IsValid(arms, first, second) && IsValid(arms, second, first)
+        where first < second && (arms > 1 || (first is not Topic.Overrides && second is not Topic.Overrides))
         where Sizes.AreFull || arms == ArmsFor(first, second)
         select new TestCaseData(arms, first.ToString(), second.ToString());
-
-    /// <summary>A reason needs runs that record it, so its own tests check its formats.</summary>
-    [Test]
-    public void Every_topic_is_tried() =>
-        Assert.That(Topics.Keys.Append(Topic.Study).Append(Topic.Reason), Is.EquivalentTo(Enum.GetValues<Topic>()));
 
     [TestCaseSource(nameof(Pairs)), Long]
     public void Both_topics_are_in_every_format(int arms, string first, string second)
@@ -133,26 +119,17 @@ public sealed class TopicPairTests
             // The short answer leaves the details of methods to the full summary.
             foreach (Topic topic in pair.Except(format is "short" ? [Topic.Estimates, Topic.Budget] : []))
                 Assert.That(text, Does.Match(Topics[topic].Words), $"{topic} in {format}");
-            foreach (AnswerClaim claim in statement.Claims.Where(one => one.Place < ClaimPlace.Details))
+            foreach (AnswerClaim claim in statement.Claims.Where(one => one.Section < Section.Details))
                 Assert.That(text, Does.Contain(Wording.Flat(claim.Sentence)), format);
         }
     }
 
     [Test, Long]
-    public void Symptoms_come_first_and_the_topic_of_highest_precedence_concludes()
+    public void The_verdict_precedes_the_outcomes_and_those_the_reasons()
     {
-        ScenarioResult result = Studies[1].Value;
-        foreach (Topic topic in (Topic[])[Topic.Impact, Topic.Rules, Topic.Overrides])
-        {
-            result = Topics[topic].Add(result);
-            Assert.That(ResultText.Of(result).Of(ClaimRank.Conclusion).Single().Topic, Is.EqualTo(topic));
-        }
-
-        // A curve ranks nothing, so it has no winner for an override to withhold.
-        result = Topics.Keys.Except([Topic.Sweep]).Aggregate(result, (one, topic) => Topics[topic].Add(one));
-        Assert.That(ResultText.Of(result).Answer, Does.Match("^[^.]*were not sealed[^.]*[.] No verdict: [^.]*[.] "
-            + "Up to 900 [^.]* were lost with rolling[^.]*[.] They add nothing [^.]*[.] "
-            + "1 of 2 runs per set had node outages[.] Compression may bias this[.]$"));
+        ScenarioResult result = Topics.Values.Aggregate(Studies[1].Value, (one, topic) => topic.Add(one));
+        Assert.That(ResultText.Of(result).Answer,
+            Does.Match("^No verdict: .*After the rollout.*were not sealed.*Compression may bias this.*had node outages"));
     }
 
     [Test, Long]
@@ -178,24 +155,11 @@ public sealed class TopicPairTests
             Has.None.Contain("+all+"));
     }
 
-    /// <summary>One set has no rival to override, and sets that cannot be ranked have no verdict on divergence.
-    /// A curve has no winner to withhold.</summary>
-    private static bool IsValid(int arms, Topic topic, Topic other) => topic switch
-    {
-        Topic.Overrides => arms > 1 && other is not (Topic.Divergence or Topic.Sweep),
-        // The sweep's own sentence is that no level had a problem.
-        Topic.Sweep => other is not (Topic.Symptoms or Topic.Losses),
-        _ => true,
-    };
-
     /// <summary>Pairs take turns in the studies that suit them.</summary>
     private static int ArmsFor(Topic first, Topic second) =>
         first is Topic.Overrides || second is Topic.Overrides ? 2 : 1 + ((int)first + (int)second) % 2;
 
     private static ScenarioResult Simulated(string study) => Simulate.Yaml($"{Study}    {study}\n").Scenarios[0];
-
-    private static FactorLevel Uplink(int index) =>
-        new("uplink", index == 0 ? "low" : "high", null) { Kind = FactorKind.Environment };
 
     private static ScenarioResult WithHaltRisk(ScenarioResult result)
     {

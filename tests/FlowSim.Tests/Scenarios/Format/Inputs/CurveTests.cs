@@ -14,13 +14,12 @@ public sealed class CurveTests
     {
         ScenarioResult result = Run(Asked, "sweep: { processing.persist: [2ms, 80ms] }");
         Assert.That(result.Decision, Is.Null);
-        Assert.That(result.Claims.Single(one => one.Rank is ClaimRank.Conclusion).Sets, Is.Empty);
+        Assert.That(result.Claims[0].Sets, Is.Empty);
 
         Statement statement = ResultText.Of(result);
-        Assert.That(result.Claims.Single(one => one.Rank is ClaimRank.Conclusion).Sentence,
-            Is.EqualTo(statement.At(ClaimRank.Conclusion).Single()));
+        Assert.That(result.Claims[0].Sentence, Is.EqualTo(statement.Claims[0].Sentence));
         Assert.That(StatementWriter.Markdown(statement), Does.Not.Match("better|best").And.Contain("is no gain"));
-        Assert.That(statement.Of(ClaimRank.Conclusion).Single().Content.Figures.Select(one => one.Value),
+        Assert.That(statement.Claims[0].Content.Figures.Select(one => one.Value),
             Is.EqualTo(Values("wait-to-finality-p50")));
         Assert.That(statement.Parts.Results!.Blocks[^1].Rows.Select(row => row.Bar!.Value),
             Is.EqualTo(Values("protocol-runtime")));
@@ -86,7 +85,7 @@ public sealed class CurveTests
         Assert.That((result.Sets[0], result.Decision!.Reference), Is.EqualTo(("800ms", "800ms")));
         Assert.That(result.Estimates.Select(one => one.VersusBaseline?.Reference).OfType<string>().Distinct(),
             Is.EqualTo(["800ms"]));
-        Assert.That(result.Claims.Single(one => one.Rank is ClaimRank.Conclusion).Sentence, Does.Not.Contain("900ms"));
+        Assert.That(result.Claims[0].Sentence, Does.Not.Contain("900ms"));
     }
 
     [Test]
@@ -127,7 +126,7 @@ public sealed class CurveTests
         ScenarioResult result = Run(keys, "duration: 9m", "sweep: { crash.share: [0%, 20%] }",
             "faults: [{ crash: { role: consensus, share: 20% }, during: 1m..90s }]");
         IEnumerable<double> told = ResultText.Of(result).Claims
-            .Where(one => one is { Topic: Topic.Sweep, Place: <= ClaimPlace.Answer })
+            .Where(one => one.Section is Section.Verdict)
             .SelectMany(one => one.Content.Figures).Select(one => one.Value);
         Assert.That(told, Is.EqualTo(Values("during").Concat(Values("after"))));
         Assert.That(new FigureCharts(result, null).Sweep.Select(chart => chart.Facets[0].Marks.Count()),

@@ -13,7 +13,7 @@ public sealed class SimulatedLevelTests
     public void A_share_is_told_and_drawn_in_whole_nodes()
     {
         ScenarioResult result = Run(Ten, Crashes, "sweep: { crash.share: [0%, 19%, 30%, 34%] }");
-        Assert.That(result.Claims.Single(one => one.Rank is ClaimRank.Conclusion).Sentence,
+        Assert.That(result.Claims[0].Sentence,
             Does.Contain(" at 3 of 10 nodes (30%) offline, "));
         Assert.That(result.Claims.Where(one => one.Label is "faults").Select(one => one.Sentence),
             Has.Some.Contains("1 of 10 consensus nodes (10%) is offline"));

@@ -66,7 +66,7 @@ public sealed class SweepLineTests
     }
 
     private static AnswerClaim[] Answer(ScenarioResult result) =>
-        [.. ResultText.Of(result).Claims.Where(claim => claim.Place <= ClaimPlace.Answer)];
+        [.. ResultText.Of(result).Claims.Where(claim => claim.Section < Section.Assumptions)];
 
     private static ScenarioResult Run(params string[] keys) => Simulate.Yaml(Text(keys)).Scenarios[0];
 }

@@ -1,0 +1,28 @@
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Names the sets and conditions in which something happened.</summary>
+internal sealed class Places(ScenarioResult result, ReadoutNames names)
+{
+    /// <summary>For instance <c> with hcu under 'outage'</c>; empty if the result has no other place.</summary>
+    public string Locate(IReadOnlyCollection<FindingScope> scopes) => string.Join(", and",
+        GroupSets(scopes, everywhere: " under every condition").Select(sets =>
+            (result.Sets.Count == 1 || !sets.Any() ? "" : names.With([.. sets])) + sets.Key));
+
+    /// <summary>The label of a line, such as <c>hcu and rolling</c>.</summary>
+    public string Name(IReadOnlyCollection<FindingScope> scopes) => string.Join(", and ",
+        GroupSets(scopes, everywhere: "").Select(sets =>
+            ((sets.Count() == result.Sets.Count && sets.Key is not "" ? "" : names.Span([.. sets])) + sets.Key).Trim()));
+
+    /// <summary>The sets by the words for their conditions.</summary>
+    private IEnumerable<IGrouping<string, string>> GroupSets(IEnumerable<FindingScope> scopes, string everywhere) =>
+        scopes.Select(result.AsSampled).Distinct().GroupBy(scope => scope.Set ?? result.Sets[0])
+            .GroupBy(own => IsWhole(own) ? everywhere : NameConditions(own), own => own.Key);
+
+    private bool IsWhole(IGrouping<string, FindingScope> own) =>
+        result.RareCause is null && own.Count() > 1 && own.Count() == result.SamplesOf(own.Key).Count();
+
+    private string NameConditions(IEnumerable<FindingScope> scopes) =>
+        string.Join(" and", scopes.Select(scope => FindingText.Where(result, scope)).Distinct());
+}

@@ -1,0 +1,61 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Reads how long clients waited in each set and condition.</summary>
+internal sealed class ClientWaits(ScenarioResult result)
+{
+    /// <summary>From the wait that is closest to a client. Without clients, it begins at a random moment.</summary>
+    private static readonly string[] Kinds = ["tx-seal", "wait-to-seal", "wait-to-finality"];
+
+    /// <summary>Null with compression, which makes pauses shorter and more frequent.</summary>
+    private readonly string? kind = result.TimeCompression is not null ? null : Array.Find(Kinds, name =>
+        result.Samples.Any(sample => sample.Runs.Any(run => run[$"{name}-p50"] is not null)));
+
+    /// <summary>The median of the wait; null if it was not measured.</summary>
+    public MetricDefinition? Median => kind is null ? null : MetricCatalogue.Named($"{kind}-p50");
+
+    public MetricDefinition? Tail => kind is null ? null : MetricCatalogue.Named($"{kind}-p99");
+
+    /// <summary>The median of finality, which the wait for a seal hides; null if that is the wait.</summary>
+    public MetricDefinition? Finality => kind is null || kind == Kinds[^1] ? null : ArrivalObserver.FinalP50;
+
+    /// <summary>A median over whole runs. A halt leaves none, as it would cover only the healthy time before.</summary>
+    public static TypicalTime? ReadUsual(ScopedRuns sample, MetricDefinition? latency) =>
+        latency is null || sample.Runs.Any(HasStopped) ? null : TypicalTime.Read(sample, latency.Name);
+
+    /// <summary>The p99 of the worst run in its worst period, so that healthy time does not dilute it.</summary>
+    public Figure? ReadTail(ScopedRuns sample)
+    {
+        if (Tail is not { Name: var latency } || sample.Runs.Any(HasStopped)) return null;
+        string[] metrics = [latency, .. RunPeriods.Parts.Select(period => PeriodMetrics.In(latency, period).Name)];
+        if (sample.Runs.Any(run => metrics.Any(name => EndlessQuantiles.InRun(run, name) is not null))) return null;
+        Bounded?[] each = [.. sample.Runs.Select(run =>
+            metrics.Select(name => CensoredValues.Find(run, name)).MaxBy(wait => wait?.Value))];
+        return each.Contains(null) ? null : Figure.Largest(each.Select(wait => ToFigure(wait!.Value)));
+    }
+
+    /// <summary>The medians before the first disturbance and after the last; null unless they clearly differ.
+    /// </summary>
+    public (TypicalTime Before, TypicalTime After)? ReadLastingChange(ScopedRuns sample)
+    {
+        if (Median is not { Name: var latency } || sample.Runs.Any(run => HasStopped(run) || !run.IsDisturbed))
+            return null;
+        return (Read(Period.Before), Read(Period.After)) is ({ Median.Never: null } before, { Median.Never: null } after)
+            && (after.Exceeds(before) || before.Exceeds(after))
+                ? (before, after)
+                : null;
+
+        TypicalTime? Read(Period period) => TypicalTime.Read(sample, PeriodMetrics.In(latency, period).Name);
+    }
+
+    public static bool HasStopped(Measurement run) => run.ForkedSince is not null || CensoredValues.EndsHalted(run);
+
+    private static Figure ToFigure(Bounded seconds) => seconds.Value < 9.95
+        ? Figure.Duration(seconds) with { Notation = Notation.FineSeconds }
+        : Figure.Duration(seconds);
+}

@@ -1,0 +1,73 @@
+using System.Diagnostics.CodeAnalysis;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>One thing that happened in the runs of one set and condition.</summary>
+/// <param name="Topic">What it is about, as a clause without values, such as <c>the chain stalled</c>.</param>
+/// <param name="Say">Words some alike facts as one clause, which holds for each of them.</param>
+internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], Prose> Say)
+{
+    /// <summary>Null for a measure or an achievement, which is no harm.</summary>
+    public OutcomeRank? Rank { get; init; }
+
+    /// <summary>A more exact <see cref="Topic"/>, such as <c>sealing stalled</c>.</summary>
+    [AllowNull]
+    public string Label { get => field ?? Topic; init; }
+
+    /// <summary>What follows the label to say where it is largest, such as <c> was longest</c>.</summary>
+    public string Most { get; init; } = " most";
+
+    /// <summary>Null if it has none.</summary>
+    public Figure? Size { get; init; }
+
+    /// <summary>Tells apart the facts of a topic whose sizes clearly differ. The largest have 0.</summary>
+    public int Grade { get; init; }
+
+    /// <summary>The runs that have it; null for a typical value.</summary>
+    public RunCount? Count { get; init; }
+
+    /// <summary>The words on those runs, after a space; empty if they go without saying.</summary>
+    public string Runs { get; init; } = "";
+
+    /// <summary>Why it happened, after a comma; empty if that is not known.</summary>
+    public string Cause { get; init; } = "";
+
+    /// <summary>The nodes concerned, or how it ended.</summary>
+    public string Sequel { get; init; } = "";
+
+    /// <summary>Its finding; null for none.</summary>
+    public Diagnostic? Finding { get; init; }
+
+    /// <summary>The metric that would judge it under <c>decides</c>; null for none.</summary>
+    public string? Metric { get; init; }
+
+    /// <summary>Whether it is told only if no graver topic differs.</summary>
+    public bool IsMinor { get; init; }
+
+    /// <summary>Whether it is a fork, a halt or a divergence, beside which lesser facts hardly matter.</summary>
+    public bool IsFatal => Rank <= OutcomeRank.Divergence && Finding?.Rule.Concern is not Concern.Exposure;
+
+    /// <summary>Equal for the facts that one clause can tell.</summary>
+    public string Likeness => string.Join('|', Topic, Label, Grade, Runs, Cause, Sequel);
+
+    /// <summary>Gives facts their grades: each is within a factor of the largest of its grade.</summary>
+    public static IEnumerable<Fact> Graded(IEnumerable<Fact> facts, double factor) => Outcomes
+        .Grouped(facts.OrderByDescending(fact => fact.Size?.Value), (top, fact) =>
+            top.Size?.Value > factor * fact.Size?.Value || top.Size?.Bound != fact.Size?.Bound)
+        .SelectMany((alike, grade) => alike.Select(fact => fact with { Grade = grade }));
+
+    /// <summary>The size of the worst run among alike facts.</summary>
+    public static Prose Largest(Fact[] alike) => Figure.Largest(alike.Select(fact => fact.Size!)).Plainly;
+
+    /// <summary>The size of the worst run, for a clause that says so itself.</summary>
+    public static Prose Peak(Fact[] alike) => Figure.Largest(alike.Select(fact => fact.Size!)).Alone().Words;
+
+    /// <summary>The typical size of alike facts: one value, or the ends of their narrow range.</summary>
+    public static Prose Typical(Fact[] alike)
+    {
+        Figure low = alike.MinBy(fact => fact.Size!.Value)!.Size!, high = alike.MaxBy(fact => fact.Size!.Value)!.Size!;
+        if (low.Words.Equals(high.Words) || low.Bound is not Statistics.Bound.None) return low.Words;
+        return (low.Notation.Unit == high.Notation.Unit ? low.Number : low.Words) + " to " + high.Words;
+    }
+}

@@ -1,0 +1,128 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.MetricFormatter;
+using static FlowSim.Analysis.Report.Prose;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The harms of each set and condition: its findings about the network, and its stalls.</summary>
+internal sealed class HarmFacts(Outcomes outcomes)
+{
+    private const string Stalled = "the chain was interrupted";
+
+    /// <summary>The worst run's losses are often few, and vary much by chance.</summary>
+    private const double LossFactor = 2;
+
+    private readonly ScenarioResult result = outcomes.Result;
+
+    /// <summary>The gravest first.</summary>
+    public IEnumerable<Fact> List() => outcomes.Told.SelectMany(ListFacts).Concat(ListUnsealedByHalts())
+        .Concat(Fact.Graded(result.Samples.SelectMany(ListStalls), HarmFindings.SizeFactor))
+        .OrderBy(fact => fact.Rank);
+
+    /// <summary>A halt explains why transactions stay unsealed, but does not say how many.</summary>
+    private IEnumerable<Fact> ListUnsealedByHalts() =>
+        from finding in outcomes.All
+        where finding is { CountsRuns: true, Rule.Symptom: SymptomKind.UnsealedTransactions } && !result.AsksVerdict
+        let halted = finding.Occurrences.Where(found => found.IsExplained && found.Runs.Any(RunStalls.HasHalt))
+        from fact in ListFacts(finding with { Occurrences = [.. halted] })
+        select fact with { Runs = "", Cause = "" };
+
+    private IEnumerable<Fact> ListFacts(Diagnostic finding) => Fact.Graded(
+        finding.Occurrences.GroupBy(found => result.AsSampled(found.Scope))
+            .Select(own => Describe(finding, own.Key, [.. own])),
+        finding.Rule.Rank is OutcomeRank.Losses ? LossFactor : HarmFindings.SizeFactor);
+
+    private Fact Describe(Diagnostic finding, FindingScope scope, Occurrence[] own)
+    {
+        FindingRule rule = finding.Rule;
+        RunCount count = ProblemRows.Counts(result, own)[scope];
+        bool hasDetail = own is [{ Detail: not null, Label: null, IsTrendOnly: false }]
+            && rule.Clause?.Invoke(own) is null && rule.Severity is not FindingSeverity.Error;
+        Fact fact = new(scope, MarkIfLate(rule.Label!), SayAlike)
+        {
+            Rank = rule.Rank,
+            Finding = finding,
+            Label = MarkIfLate(ProblemLabels.Name(finding, own)),
+            Size = own.Select(found => rule.Size?.Read(found) ?? found.Size).MaxBy(size => size?.Value),
+            Count = count,
+            // The size of the worst run already speaks of all runs.
+            Runs = NameRuns(count, countsAll: rule.Rank < OutcomeRank.Degraded),
+            Cause = rule.Reason?.Invoke(own) ?? AffectedRuns.Because(rule, own) ?? "",
+            Sequel = (hasDetail ? $" ({own[0].Detail})" : "") + rule.Ending?.Invoke(own),
+            Metric = result.Divergence is null ? null : rule.Tally?.Metric,
+        };
+        return rule.Tally == Tally.DivergedRuns ? WithDivergedNodes(fact) : fact;
+
+        string MarkIfLate(string what) => InLowerCase(finding.IsLate ? LateFindings.Label(what) : what);
+
+        Prose SayAlike(Fact[] alike)
+        {
+            Occurrence[] all = [.. finding.Occurrences
+                .Where(found => alike.Any(other => other.Scope == result.AsSampled(found.Scope)))];
+            Prose what = ProblemLabels.Describe(finding, all).WithOpening(MarkIfLate);
+            return ProblemLabels.IsOfOneRun(result) ? what + ProblemLabels.Onset(rule, all) : what;
+        }
+    }
+
+    /// <summary>Sets whose runs all diverge may still differ in how many nodes do.</summary>
+    private Fact WithDivergedNodes(Fact fact)
+    {
+        if (Outcomes.FindArm(result, fact.Scope) is not { RunsWithDivergence.Events: > 0 } arm) return fact;
+        RoleDivergence role = DivergenceText.Leading(result.Divergence!, arm);
+        Figure nodes = DivergenceText.PerUpgrade(arm, role);
+        string mean = arm.Runs > 1 ? " on average" : "";
+        return fact with { Size = nodes, Sequel = $" ({nodes} {Strings.NodesOf(role.Role)}{mean})" };
+    }
+
+    /// <summary>The longest stall and the longest pause. Another stage's stall follows if it has another cause, and is
+    /// at least half as long.</summary>
+    private IEnumerable<Fact> ListStalls(ScopedRuns sample)
+    {
+        StageStalls[] all = [.. StageStalls.Find(sample)];
+        StageStalls[] told = [.. all.Where(stage => stage.HasOwnCause).Select(stage => Downstream(stage, all)).Distinct()
+            .OrderByDescending(stage => stage.Size.Value)];
+        return told.Where(stage => 2 * stage.Size.Value >= told[0].Size.Value)
+            .DistinctBy(stage => stage.IsPlanned ? null : (StallCause?)(stage.Longest.Cause?.Cause ?? default))
+            .Select(Describe);
+    }
+
+    /// <summary>A stall of execution stalls sealing too, which is what clients notice. Runs list it under either
+    /// stage, depending on whether it lasts a minute.</summary>
+    private static StageStalls Downstream(StageStalls stalls, StageStalls[] all) =>
+        stalls.Stage is not StalledStage.Execution ? stalls : all.FirstOrDefault(other =>
+            other is { Stage: StalledStage.Sealing, Longest.IsHalt: false } && other.IsPlanned == stalls.IsPlanned
+            && other.Longest.Cause?.Cause == stalls.Longest.Cause?.Cause, stalls);
+
+    private Fact Describe(StageStalls stalls)
+    {
+        string label = $"{Strings.NameOf(stalls.Stage)} {(stalls.IsPlanned ? "paused as planned" : "stalled")}";
+        return new(stalls.Sample.Scope, Stalled, alike => Say($"{label} for {Fact.Largest(alike)}"))
+        {
+            Rank = OutcomeRank.Stall,
+            Label = label,
+            Most = " longest",
+            Size = stalls.Size,
+            Count = stalls.Count,
+            Runs = NameRuns(stalls.Count, countsAll: result.AsksVerdict),
+            Cause = stalls.IsPlanned ? "" : CauseText.InGeneral(stalls.Longest.Cause) ?? "",
+            Sequel = stalls.Longest.IsOpen ? ", and had not resumed at the end" : "",
+            Metric = stalls.Stage switch
+            {
+                StalledStage.Finalization => "longest-finality-gap",
+                StalledStage.Collection => "tx-seal-p99",
+                _ => PipelineMetrics.SealingLagMax.Name,
+            },
+        };
+    }
+
+    /// <param name="countsAll">Whether to count the runs also if all of them are affected.</param>
+    private string NameRuns(RunCount count, bool countsAll)
+    {
+        if (result.RareCause is null && (count.OfRuns == 1 || (!countsAll && count.Runs == count.OfRuns))) return "";
+        return Say($" in {(count.IsLowerBound ? "at least " : "")}{count.Runs} of {Strings.Count(count.OfRuns, "run")}")
+            .Text;
+    }
+}

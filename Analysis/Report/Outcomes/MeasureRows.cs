@@ -1,0 +1,111 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static FlowSim.Analysis.Report.MetricFormatter;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The fixed rows of "What happened": stalls, clients' transactions, views and the plan's steps.</summary>
+internal sealed class MeasureRows(ScenarioResult result)
+{
+    public const string ShortNote = "Stalls and counts of transactions are those of the worst run.";
+
+    public const string Note = "Stalls, counts and longest times are those of the worst run; the rest are medians.";
+
+    private const string Unmeasured = "-";
+
+    private readonly ILookup<(StalledStage, bool IsPlanned), StageStalls> stalls =
+        result.Samples.SelectMany(StageStalls.Find).ToLookup(stage => (stage.Stage, stage.IsPlanned));
+
+    private IEnumerable<Measurement> Runs => result.Samples.SelectMany(sample => sample.Runs);
+
+    /// <summary>Beside Results, and in a table of many sets, a row in which nothing happened is left out.</summary>
+    public IEnumerable<OutcomeRow> List()
+    {
+        bool keepsEmpty = !result.AsksVerdict && result.Samples.Count <= OutcomeTable.MostColumns;
+        OutcomeRow[] harms = [.. ListStalls(), .. ListTransactions()];
+        if (result.AsksVerdict) return harms.Where(row => row.Cells.Count > 0);
+        return harms.Where(row => keepsEmpty || row.Cells.Count > 0).Concat(ListTimes().Where(row => row.Cells.Count > 0));
+    }
+
+    private IEnumerable<OutcomeRow> ListStalls()
+    {
+        bool hasPipeline = Runs.Any(run => run.FinalizedBlocks is null);
+        foreach (StalledStage stage in StageStalls.Stages)
+        {
+            if (hasPipeline || stage is StalledStage.Finalization)
+                yield return MakeRow($"Longest stall of {Strings.NameOf(stage)}", stalls[(stage, false)]);
+            if (stalls.Contains((stage, true)))
+                yield return MakeRow($"Planned pause of {Strings.NameOf(stage)}", stalls[(stage, true)]);
+        }
+    }
+
+    private OutcomeRow MakeRow(string label, IEnumerable<StageStalls> each) => new(label,
+        each.ToDictionary(stage => stage.Sample.Scope, stage => OutcomeCell.Of(stage.Size, stage.Longest.Run.Key,
+            stage.Count.Share < 1 ? FormattableString.Invariant($" ({stage.Count.Runs} of {stage.Count.OfRuns})") : "")),
+        scope => HoldsInAll(scope, StageStalls.CanShow) ? SymptomText.None : OutcomeRows.Unknown);
+
+    private IEnumerable<OutcomeRow> ListTransactions()
+    {
+        if (!Runs.Any(run => run.Health?.Fates is { Submitted: > 0 })) yield break;
+        yield return CountRow("Refused transactions", run => run.Health!.Fates!.Refused);
+        yield return CountRow("Lost transactions", run => run.Health!.Fates!.Lost);
+    }
+
+    /// <summary>Compression shortens the outages in which clients send transactions, so a count is then a bound.
+    /// </summary>
+    private OutcomeRow CountRow(string label, Func<Measurement, double?> count) => new(label,
+        (from sample in result.Samples
+         let worst = sample.Runs.Where(HasFates).MaxBy(count)
+         where worst is not null && count(worst) > 0
+         let size = new Figure(count(worst)!.Value, Notation.Count, worst.Clock is null ? Bound.None : Bound.AtLeast)
+         select (sample.Scope, OutcomeCell.Of(size, worst.Key))).ToDictionary(),
+        scope => HoldsInAll(scope, run => HasFates(run) && run.Clock is null && count(run) is not null) ? "0"
+            : OutcomeRows.Unknown);
+
+    private static bool HasFates(Measurement run) => run is { Health.Fates.Submitted: > 0, ForkedSince: null };
+
+    private IEnumerable<OutcomeRow> ListTimes()
+    {
+        (ClientWaits waits, Milestones plan) = (new(result), new(result));
+        if (waits is { Median: { } median, Tail: { } tail })
+        {
+            yield return MakeRow(Capitalized(median.Called), sample => ClientWaits.ReadUsual(sample, median)?.Median);
+            yield return MakeRow("after the disturbance", sample => waits.ReadLastingChange(sample)?.After.Median)
+                with { IsPart = true };
+            yield return MakeRow($"Longest {tail.Called}", waits.ReadTail);
+        }
+
+        if (waits.Finality is { } finality)
+            yield return MakeRow(Capitalized(finality.Called), sample => ClientWaits.ReadUsual(sample, finality)?.Median);
+        yield return MakeRow("Lost views", MeasureFacts.ReadLostViews);
+        yield return MakeRow("Largest sealing lag, in blocks", ReadLag);
+        yield return MakeRow("Length of the rollout", plan.RolloutLengths);
+        yield return MakeRow("Time of the activation", plan.Activations);
+        yield return MakeRow("Epoch's end, vs its target",
+            plan.EpochEnds.Select(end => end with { Median = end.Median with { IsDifference = true } }));
+        yield return MakeRow("Return to the epoch's schedule", plan.ScheduleRecoveries);
+        yield return MakeRow("Recovery from the burst", plan.BurstRecoveries);
+    }
+
+    private static Figure? ReadLag(ScopedRuns sample) =>
+        sample.Runs.Select(run => run.Clock is null ? run.Find(PipelineMetrics.SealingLagMax.Name) : null)
+            .MaxBy(lag => lag?.Value) is { } worst
+            ? new Figure(worst.Value, Notation.Count, worst.Bound)
+            : null;
+
+    private OutcomeRow MakeRow(string label, IEnumerable<TypicalTime> times) =>
+        MakeRow(label, sample => times.FirstOrDefault(time => time.Sample == sample)?.Median);
+
+    private OutcomeRow MakeRow(string label, Func<ScopedRuns, Figure?> read) => new(label,
+        (from sample in result.Samples
+         let size = read(sample)
+         where size is not null
+         select (sample.Scope, OutcomeCell.Of(size))).ToDictionary(),
+        _ => Unmeasured);
+
+    private bool HoldsInAll(FindingScope scope, Func<Measurement, bool> holds) =>
+        result.SamplesOf(scope.Set!).FirstOrDefault(sample => sample.Scope == scope)?.Runs.All(holds) is true;
+}

@@ -1,0 +1,70 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Reads when each set and condition reached the steps of its plan, and how long it took to recover.
+/// </summary>
+internal sealed class Milestones(ScenarioResult result)
+{
+    /// <summary>A shorter recovery does not differ from none.</summary>
+    private static readonly double LeastRecovery = Recovery.Time.Criterion.Margin.Width;
+
+    /// <summary>When the upgrade activated, where it did in all runs.</summary>
+    public TypicalTime[] Activations => Read(Activates, "", run =>
+        RunClock.RealTime(run, run.Upgrade!.Changes[^1].PassedAt!.Value).TotalSeconds);
+
+    /// <summary>From the start of the first rollout to the end of the last, where all finished.</summary>
+    public TypicalTime[] RolloutLengths => Read(FinishesRollouts, "", run =>
+        (RunClock.RealTime(run, ListRollouts(run).Max(rollout => rollout.Until))
+            - RunClock.RealTime(run, ListRollouts(run).Min(rollout => rollout.From))).TotalSeconds);
+
+    /// <summary>How late the epochs ended, where all runs have a switchover.</summary>
+    public TypicalTime[] EpochEnds =>
+        Read((_, run) => KeepsItsClock(run) && run[EpochMetrics.Switchovers.Name] > 0, Metrics.EpochEnds.Error.Name);
+
+    /// <summary>How long it took to return to the schedule, if some set is seen to.</summary>
+    public TypicalTime[] ScheduleRecoveries => Read((_, run) => KeepsItsClock(run), Recovery.Time.Name) is var times
+        && times.Any(time => time.Median.Bound is Bound.None && time.Median.Value > LeastRecovery) ? times : [];
+
+    /// <summary>How long the backlog of a burst outlasted it.</summary>
+    public TypicalTime[] BurstRecoveries => Read((_, run) => KeepsItsClock(run), LoadObserver.RecoveryTime.Name);
+
+    /// <summary>The switchovers of a run. One that precedes a rollout says nothing about the new software.</summary>
+    public static int CountSwitchovers(Measurement run) =>
+        ListRollouts(run).FirstOrDefault() is { } rollout && run.Divergence is { } upgrade
+            ? upgrade.Switchovers.Count(time => time > rollout.From)
+            : (int)(run[EpochMetrics.Switchovers.Name] ?? 0);
+
+    /// <summary>Whether a run ended before its rollout, although nothing held that up.</summary>
+    public static bool EndsInRollout(Measurement run) => run.ForkedSince is null && !RunStalls.HasHalt(run)
+        && ListRollouts(run).Any(rollout => rollout.Until > run.Periods!.End) && !IsHeldUp(run);
+
+    private TypicalTime[] Read(
+        Func<ScopedRuns, Measurement, bool> applies, string metric, Func<Measurement, Bounded?>? valueOf = null) =>
+    [
+        .. result.Samples.Where(sample => sample.Runs.All(run => applies(sample, run)))
+            .Select(sample => TypicalTime.Read(sample, metric, valueOf)).OfType<TypicalTime>(),
+    ];
+
+    private static bool KeepsItsClock(Measurement run) => run.Clock is null && !ClientWaits.HasStopped(run);
+
+    private static IEnumerable<Disturbance> ListRollouts(Measurement run) =>
+        (run.Periods?.Disturbances ?? []).Where(disturbance => disturbance.Kind is DisturbanceKind.Rollout);
+
+    private static bool IsHeldUp(Measurement run) => run.HeldRollouts is not [] || Harm.CalledOff.IsIn(run);
+
+    private bool FinishesRollouts(ScopedRuns sample, Measurement run) =>
+        ListRollouts(run).Any() && ListRollouts(run).All(rollout => rollout.Until <= run.Periods!.End) && !IsHeldUp(run)
+        && run[SkippedActions.Count.Name] is not > 0 && !result.Problems.Any(problem =>
+            problem.Kind is ProblemKind.NodesDueBack
+            && (problem.Set, problem.Condition) == (sample.Scope.Set, sample.Scope.Condition));
+
+    /// <summary>If nodes switch at their own times, the rules change without an activation.</summary>
+    private bool Activates(ScopedRuns sample, Measurement run) =>
+        run.Upgrade?.Changes is [_, ..] changes && changes.All(change => change.PassedAt is not null)
+        && Outcomes.FindArm(result, sample.Scope) is { HasNetworkReference: false };
+}

@@ -1,0 +1,60 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Sorts the facts of a result into those that all sets and conditions share, and those that differ.
+/// </summary>
+internal sealed class OutcomeComparison
+{
+    /// <summary>Compares all facts, for a file that asks for no verdict.</summary>
+    public OutcomeComparison(Outcomes outcomes)
+        : this(outcomes, ListFacts(outcomes))
+    {
+    }
+
+    /// <param name="facts">The gravest first.</param>
+    public OutcomeComparison(Outcomes outcomes, Fact[] facts)
+    {
+        Scopes = [.. outcomes.Scopes.Union(facts.Select(fact => fact.Scope))];
+        ILookup<bool, Fact[]> isCommon = facts.GroupBy(fact => fact.Likeness, (_, alike) => alike.ToArray())
+            .ToLookup(alike => alike.Length == Scopes.Length);
+        Fact[] differing = [.. facts.Intersect(isCommon[false].SelectMany(alike => alike))];
+
+        // If every set halts or diverges, its short stalls and its waits would only distract.
+        bool areAllGrave = Scopes.All(scope => facts.Any(fact => fact.Scope == scope && fact.IsFatal));
+        Common = [.. isCommon[true].Where(alike => !alike[0].IsMinor && !(areAllGrave && IsSlight(alike)))];
+        Differing = Array.FindAll(differing, fact => !fact.IsMinor || fact.Topic == differing[0].Topic);
+    }
+
+    /// <summary>The sets and conditions, in the file's order.</summary>
+    public FindingScope[] Scopes { get; }
+
+    /// <summary>Groups of alike facts, each with one of every scope.</summary>
+    public Fact[][] Common { get; }
+
+    /// <summary>The other facts, the gravest first.</summary>
+    public Fact[] Differing { get; }
+
+    /// <summary>The facts on the gravest topic that differs, which the Answer opens with; empty for none.</summary>
+    public Fact[] Leading => Array.FindAll(Differing, fact => fact.Topic == Differing[0].Topic);
+
+    /// <summary>The metric under which <c>decides</c> would judge what differs; null if none does.</summary>
+    public string? DifferingMetric => Differing
+        .Where(fact => Scopes.Any(other => other.Set != fact.Scope.Set))
+        .Select(fact => fact.Metric).FirstOrDefault(metric => metric is not null);
+
+    private static bool IsSlight(Fact[] alike) => alike[0].Rank is null
+        || (alike[0].Rank is OutcomeRank.Stall && alike.All(stall => stall.Size!.Value < RunStall.Minute));
+
+    private static Fact[] ListFacts(Outcomes outcomes)
+    {
+        Fact[] harms = [.. new HarmFacts(outcomes).List()];
+        MeasureFacts measures = new(outcomes.Result, harms);
+
+        // That only some plans have a rollout or an activation is the file's own input.
+        IEnumerable<Fact> achievements = measures.ListAchievements().GroupBy(fact => fact.Topic)
+            .Where(same => harms is [] || same.Count() == outcomes.Scopes.Length).SelectMany(same => same);
+        return [.. harms, .. measures.ListMeasures(), .. achievements];
+    }
+}

@@ -1,0 +1,137 @@
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.MetricFormatter;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Tells what differs: an opening on the gravest difference, and then a line for each set and condition.
+/// </summary>
+/// <param name="deny">Words the absence of any harm; null to give only those a line that have something to tell.
+/// </param>
+internal sealed class SetLines(OutcomeComparison comparison, Places places, Func<FindingScope, string>? deny)
+{
+    /// <summary>The cause that each label had last. It is not said again.</summary>
+    private readonly Dictionary<string, string> causes = [];
+
+    /// <summary>The label that the opening gave to facts of different sizes; null for none.</summary>
+    private string? opened;
+
+    /// <summary>Of more lines, it keeps the gravest.</summary>
+    public int MostLines { get; init; } = 8;
+
+    /// <summary>The sets that keep their lines even then.</summary>
+    public IReadOnlyList<string> Favoured { get; init; } = [];
+
+    /// <summary>Some alike facts as one clause.</summary>
+    /// <param name="where">Their sets and conditions, after a space.</param>
+    public Prose Tell(Fact[] alike, string where = "")
+    {
+        Fact fact = alike[0];
+        bool isAside = fact.Sequel is [' ', ..];
+        Prose what = fact.Say(alike);
+        Prose counted = what.Text == opened && fact.Runs is not "" ? fact.Runs.TrimStart() : what + fact.Runs;
+        return counted + (isAside ? fact.Sequel : "") + where + NameCause(fact) + (isAside ? "" : fact.Sequel);
+    }
+
+    /// <summary>Null if nothing differs.</summary>
+    public Prose? Write()
+    {
+        if (comparison.Leading is not [_, ..] leading) return null;
+
+        // If all sets that have it are alike, the opening says all about it.
+        bool isComplete = leading.DistinctBy(fact => fact.Likeness).Count() == 1
+            || leading.DistinctBy(fact => (fact.Say([fact]), fact.Runs, fact.Cause, fact.Sequel)).Count() == 1;
+        Prose opening = isComplete ? Tell(leading, Locate(leading)) : Open(leading);
+        ILookup<FindingScope, Fact> facts = comparison.Differing.GroupBy(fact => fact.Topic).SelectMany(same => same)
+            .GroupBy(fact => fact.Scope).SelectMany(KeepMain).Except(isComplete ? leading : [])
+            .ToLookup(fact => fact.Scope);
+        List<FindingScope>[] all = [.. Group(facts).Where(line => facts.Contains(line[0]) || Denial(line[0]) is not null)];
+        List<FindingScope>[] told = [.. all.Intersect(Choose(all, facts))];
+        List<Prose> lines = [Capitalized(opening) + ".", .. told.Select(line => WriteLine(line, facts))];
+        if (all.Except(told).Sum(line => line.Count) is > 0 and var others)
+            lines.Add($"and {Strings.Count(others, "more case")}, under {OutcomeTable.Name}");
+        return Prose.Join($"\n{AnswerLines.Indent}", lines);
+    }
+
+    /// <summary>A line is short, and the table has the rest: it has the harms that are graver than a stall, and two more
+    /// facts. After a halt or a divergence, only the unsealed transactions still matter.</summary>
+    private static IEnumerable<Fact> KeepMain(IEnumerable<Fact> own)
+    {
+        ILookup<bool, Fact> isGrave = own.ToLookup(fact => fact.Rank < OutcomeRank.Stall);
+        return isGrave[true].Concat(isGrave[true].Any(fact => fact.IsFatal)
+            ? isGrave[false].Where(fact => fact.Rank is OutcomeRank.Losses).Take(1)
+            : isGrave[false].Take(2));
+    }
+
+    private string Locate(IEnumerable<Fact> facts) => places.Locate([.. facts.Select(fact => fact.Scope)]);
+
+    /// <summary>Says where it happened. If that is everywhere, it says where it was clearly largest.</summary>
+    private string Open(Fact[] leading)
+    {
+        // The longest stall of each set stands for it.
+        Fact[] each = [.. leading.GroupBy(fact => fact.Scope, (_, own) => own.MinBy(fact => fact.Grade)!)];
+        string label = opened = each.DistinctBy(fact => fact.Label).Count() == 1 ? each[0].Label : each[0].Topic;
+        string cause = each.DistinctBy(fact => (fact.Label, fact.Cause)).Count() == 1 ? NameCause(each[0]) : "";
+        double? top = each.Max(fact => fact.Size?.Value);
+        Fact[] largest = Array.FindAll(each, fact => fact.Grade == each.Min(other => other.Grade));
+        bool isEverywhere = each.Length == comparison.Scopes.Length;
+        bool isMeasure = each[0] is { Rank: null, Size: not null } && (isEverywhere || each[0].Most is not " most");
+
+        // The worst runs of alike sets may be that far apart by chance.
+        bool standsOut = isEverywhere && largest.Length < each.Length && top > 1.5 * each.Min(fact => fact.Size?.Value);
+        return label + (isMeasure || standsOut ? each[0].Most + Locate(largest) : Locate(each)) + cause;
+    }
+
+    /// <summary>Neighbours with alike facts share a line. They are the sets under one condition, or the conditions of
+    /// one set, whichever takes fewer lines.</summary>
+    private List<List<FindingScope>> Group(ILookup<FindingScope, Fact> facts)
+    {
+        FindingScope[] bySet = comparison.Scopes;
+        IEnumerable<FindingScope> byCondition = bySet.GroupBy(scope => scope.Condition).SelectMany(same => same);
+
+        // Without the healthy sets between them, any alike sets are neighbours.
+        if (deny is null) return [.. bySet.GroupBy(Describe, (_, same) => same.ToList())];
+        return new[] { bySet, byCondition }
+            .Select(order => Outcomes.Grouped(order, (first, next) => Describe(first) != Describe(next)))
+            .MinBy(lines => lines.Count)!;
+
+        string Describe(FindingScope scope) =>
+            Denial(scope) + string.Join('\n', facts[scope].Select(fact => fact.Likeness));
+    }
+
+    private IEnumerable<List<FindingScope>> Choose(List<FindingScope>[] lines, ILookup<FindingScope, Fact> facts)
+    {
+        if (lines.Length <= MostLines + 1) return lines;
+        List<FindingScope>[] byGravity = [.. lines.OrderBy(line => facts[line[0]].Select(fact =>
+            (fact.Rank is null, fact.Rank, -fact.Count?.Share, fact.Grade)).DefaultIfEmpty((true, null, 0, int.MaxValue)).First())];
+        IEnumerable<List<FindingScope>> ofEachHarm = byGravity
+            .SelectMany(line => facts[line[0]].Where(fact => fact.Rank <= OutcomeRank.Halt), (line, fact) => (line, fact))
+            .DistinctBy(pair => pair.fact.Topic).Select(pair => pair.line);
+        IEnumerable<List<FindingScope>> ofFavoured = Favoured.Take(Strings.MostNamedSets)
+            .SelectMany(set => byGravity.Where(line => line.Any(scope => scope.Set == set)).Take(1));
+        return [.. byGravity.Take(MostLines), .. ofEachHarm, .. ofFavoured];
+    }
+
+    private Prose WriteLine(List<FindingScope> scopes, ILookup<FindingScope, Fact> facts)
+    {
+        string name = places.Name(scopes);
+        IEnumerable<Prose?> clauses = facts[scopes[0]].Select(fact =>
+            Tell([.. scopes.Select(scope => facts[scope].First(other => other.Likeness == fact.Likeness))]));
+        return $"{name}: {Prose.Join("; ", clauses.Prepend(Denial(scopes[0])).OfType<Prose>())}";
+    }
+
+    /// <summary>Null unless other sets had a harm, and there is nothing to tell of this one.</summary>
+    private string? Denial(FindingScope scope)
+    {
+        if (deny is null || comparison.Leading[0].Rank is null) return null;
+        if (comparison.Differing.Any(fact => fact.Scope == scope)) return null;
+        bool sharesHarm = comparison.Common.Any(alike => alike[0].Rank is not null);
+        return sharesHarm ? "nothing more" : deny(scope);
+    }
+
+    private string NameCause(Fact fact)
+    {
+        bool isSaid = causes.GetValueOrDefault(fact.Label) == fact.Cause;
+        causes[fact.Label] = fact.Cause;
+        return isSaid ? "" : fact.Cause;
+    }
+}

@@ -1,0 +1,42 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The stalls, or the planned pauses, of one stage in one set and condition. The Answer and its table both
+/// read them here, so that they give one length and one count.</summary>
+/// <param name="Each">The longest of each run that has any.</param>
+internal sealed record StageStalls(ScopedRuns Sample, StalledStage Stage, bool IsPlanned, RunStall[] Each)
+{
+    /// <summary>In the order in which a transaction passes them.</summary>
+    public static readonly StalledStage[] Stages =
+        [StalledStage.Collection, StalledStage.Finalization, StalledStage.Execution, StalledStage.Sealing];
+
+    public RunStall Longest => Each.MaxBy(stall => stall.Length.Seconds.Value)!;
+
+    public Figure Size => Figure.Longest(Each.Select(stall => stall.Length.Seconds));
+
+    public RunCount Count => new(Each.Length, Sample.Runs.Count, Longest.Run.Key);
+
+    /// <summary>Whether the longest is neither a halt, nor the effect of another stage's stall.</summary>
+    public bool HasOwnCause => RunStalls.Told(Longest.Run, IsPlanned).Contains(Longest);
+
+    /// <summary>Those of each stage that has any.</summary>
+    public static IEnumerable<StageStalls> Find(ScopedRuns sample) =>
+        from run in sample.Runs
+        where run.ForkedSince is null
+        from stall in List(run)
+        group stall by (stall.Stage, stall.IsPlanned) into same
+        select new StageStalls(sample, same.Key.Stage, same.Key.IsPlanned,
+            [.. same.GroupBy(stall => stall.Run.Key, (_, own) => own.MaxBy(stall => stall.Length.Seconds.Value)!)]);
+
+    /// <summary>Whether a run would show a stall.</summary>
+    public static bool CanShow(Measurement run) =>
+        run.ForkedSince is null && !run.Lacks(NotStored.Causes) && !RealLengths.MayHideBackOff(run);
+
+    /// <summary>An obstacle to collection stalled nothing unless transactions waited.</summary>
+    private static IEnumerable<RunStall> List(Measurement run) => RunStalls.Of(run).Where(stall =>
+        Stages.Contains(stall.Stage) && stall.Length.Seconds.Value > RunStalls.ShortestTold.TotalSeconds
+        && (stall.Stage is not StalledStage.Collection || RunStalls.Told(run, stall.IsPlanned).Contains(stall)));
+}

@@ -1,0 +1,32 @@
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>What so few seeds can miss. It is an assumption if the Answer depends on it, and otherwise a note.
+/// </summary>
+internal static class SeedsText
+{
+    public static Claims? Of(ScenarioResult result)
+    {
+        // Maps, orderings and strata count the runs of each cell themselves.
+        if (result is { Estimates.Count: 0, AsksVerdict: true, Sensitivity: null, Robustness: null }) return null;
+        if (result.Unchanged.NoSetCanDiffer || result.Seeds == 0) return null;
+        Contrast? gain = FindGain(result);
+        (string label, Prose text) = ContrastText.Evidence(gain, result.Seeds);
+        return ContrastText.IsLimitedBySeeds(gain) || CallsAbsent(result)
+            ? new Claims { Assumptions = [(label, text)] }
+            : new Claims { Notes = [$"{label}: {text}"] };
+    }
+
+    private static Contrast? FindGain(ScenarioResult result) => result switch
+    {
+        { Tune: { } tune } => tune.Overall.VersusToday.FirstOrDefault(aim => aim.IsGain),
+        { Decision: { } decision, Subject: AnswerSubject.Metrics, Curve: null } =>
+            ReadoutLeads.Improvement(result, decision) ?? decision.Gains.FirstOrDefault(),
+        _ => null,
+    };
+
+    private static bool CallsAbsent(ScenarioResult result) => !result.AsksVerdict || result.RuleRollouts is not null
+        || (result.Subject.IsOfUpgrade()
+            && result.Divergence!.Arms.Any(arm => arm.RunsWithDivergence.Events == 0 || arm.Halts is []));
+}

@@ -1,0 +1,92 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static FlowSim.Analysis.Report.DivergenceText;
+using static FlowSim.Analysis.Report.Strings;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The tables and assumptions of an upgrade, which hold with or without a verdict.</summary>
+internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult rates)
+{
+    private readonly DowntimeText downtime = new(result);
+
+    private bool IsOfStrategies => result.Arms.All(arm => arm.Label == arm.Strategy) && result.Conditions.Count == 1;
+
+    /// <summary>Null without an upgrade.</summary>
+    public static Claims? Of(ScenarioResult result) =>
+        result.Divergence is { } rates ? new UpgradeEvidence(result, rates).Collect() : null;
+
+    /// <summary>The rates, with the names that tables give their sets.</summary>
+    public static DivergenceResult ByLabel(ScenarioResult result) =>
+        result.Divergence! with { Arms = [.. result.Divergence.Arms.Select(arm => arm with { Name = arm.Set })] };
+
+    private Claims Collect()
+    {
+        Claims common = new()
+        {
+            Assumptions = Gaps(rates).Select(gap => ("period", (Prose?)gap)),
+            Drawbacks = [.. Drawbacks(rates)],
+            Values = RecoveryText.Values(result),
+        };
+        if (!result.Subject.IsOfUpgrade())
+            return common with { Tables = [DivergenceTable.Of(rates)], Notes = [.. Limits(rates)] };
+
+        bool isCompared = result is not { Decision: null, Curve: null };
+        SweepTable? sweep = isCompared && result.Arms is not [] && SweepTrend.HasLines(result) ? new(result) : null;
+        bool hasKinds = result.Arms is [] || (isCompared ? IsOfStrategies : result.Conditions.Count == 1);
+        string sets = Invariant($"{result.Sets.Count} {(IsOfStrategies ? "strategies" : "sets")}")
+            + (result.Conditions.Count > 1 ? $" x {Count(result.Conditions.Count, "condition")}" : "");
+        return common + new Claims
+        {
+            Size = isCompared ? Size(rates, sets) : Size(rates),
+            Assumptions =
+            [
+                ("divergence", !AnswerSubjects.HasNoRisk(result) ? null
+                    : $"Divergence is zero {DivergenceRows.ByConstruction}, whatever the number of seeds."),
+                ("rejoins", isCompared ? RejoinText.Of(ByLabel(result)) : null),
+                .. downtime.BreakEvens().Select(text => ("chances", (Prose?)text)),
+            ],
+            Evidence = [.. downtime.LeftOut()],
+            Key = sweep?.Key(),
+            Tables = [.. sweep?.All() ?? ListTables(hasKinds)],
+            Notes = [.. isCompared ? Notes(sweep) : downtime.Notes(), .. Limits(rates, hasKinds)],
+        };
+    }
+
+    /// <param name="hasKinds">Whether to give the rates by kind of start. That table has the recoveries too.</param>
+    private IEnumerable<SummaryTable> ListTables(bool hasKinds)
+    {
+        IEnumerable<SummaryTable> tables = hasKinds ? [DivergenceTable.Of(rates)] : DowntimeTable.Recoveries(rates);
+        return result.Downtime is null ? tables : tables.Prepend(DowntimeTable.Of(result));
+    }
+
+    private IEnumerable<Prose> Notes(SweepTable? sweep)
+    {
+        if (sweep is null)
+        {
+            yield return "Execution pause: the longest stall of execution that ended. A node that gets the new image "
+                + "too early does not pause. Operator actions: image swaps, restarts, restores and repairs.";
+        }
+        else if (sweep is { HasLowerBounds: true })
+        {
+            yield return DivergenceTable.Censored
+                + (CompressionText.Hidden(result, ShownMetrics.MainMetric(result)) is { } why ? $" Also, {why}." : "");
+        }
+
+        if (result.RankingMetrics.Concat(result.Limits.Select(limit => limit.Metric)).Any(IsPause)
+            && result.Estimates.Any(one => IsPause(one.Metric) && one.Estimate?.Value == 0))
+        {
+            yield return "Even where no run paused, the interval allows for a pause of the operators' swap delay plus "
+                + "downtime, and of at least 10 s.";
+        }
+
+        foreach (Prose note in downtime.Notes()) yield return note;
+        if (result.Limits.Count > 0)
+            yield return "A limit is met if the confidence interval is within it, and broken if it is beyond it.";
+
+        static bool IsPause(string metric) => metric == WindowMetrics.Paused.Name;
+    }
+}
