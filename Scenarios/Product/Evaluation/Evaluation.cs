@@ -170,6 +170,7 @@ internal static class Evaluation
             FaultPeriods = FaultPeriods.Of(conditions.Zip(byCondition)),
             Problems = ProblemSearch.Of(runs, bounds),
             Samples = [.. runs.Samples],
+            Control = runs.Control is { } control ? EvaluateControl(control) : null,
             OverriddenConditions = [.. runs.Cancelled],
             Unchanged = UnchangedSearch.Of(runs),
             Caveats = PlanCaveats.Of(byCondition.Concat(runs.In(scenario.Challenge))
@@ -191,6 +192,28 @@ internal static class Evaluation
             TimeCompression = scenario.Compression,
         });
     }
+
+    /// <summary>What happened in a control. It fails nothing, and has none of the faults that it might miss.</summary>
+    private static ControlResult EvaluateControl(OnRecord runs) =>
+        new([.. runs.Completed.SelectMany(run => run.Run.Without!).Distinct().Order()])
+        {
+            Result = new ScenarioResult
+            {
+                Scenario = runs.Scenario.Name,
+                Question = runs.Scenario.Question,
+                Kind = StudyKind.Single,
+                Nodes = runs.Scenario.Nodes.Count,
+                Seeds = runs.Completed.Count,
+                Runs = runs.Completed.Count,
+                PlannedRuns = runs.Completed.Count,
+                Sets = [runs.Scenario.Sets[0].Name],
+                Samples = [.. runs.Samples],
+                Divergence = runs.Divergence,
+                Problems = [.. ProblemSearch.Of(runs)
+                    .Where(problem => problem.Kind is not (ProblemKind.FaultNotReached or ProblemKind.ActionTooLate))
+                    .Select(problem => problem with { Status = ResultStatus.Ok })],
+            },
+        };
 
     /// <summary>The seeds whose runs reached a random outage; null without outages, or with screened seeds.</summary>
     private static int? CountSeedsWithOutage(OnRecord runs)

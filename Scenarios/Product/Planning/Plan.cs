@@ -61,6 +61,11 @@ public sealed record PlannedRun
     /// </summary>
     internal int Weight { get; init; } = 1;
 
+    /// <summary>What the run lacks as a <see cref="Controls">control</see>; null for any other run.</summary>
+    internal IReadOnlyList<Analysis.Result.Mishap>? Without { get; init; }
+
+    internal bool IsControl => Without is not null;
+
     /// <summary>The scenario with this set's overrides applied.</summary>
     internal Scenario EffectiveScenario => Scenario.In(Set);
 
@@ -77,7 +82,8 @@ public sealed record PlannedRun
     public RunKey Key => new() { Origin = Scenario.Origin, Set = Set.Name, Seed = Spec.Seed };
 
     /// <summary>Identifies the run in messages.</summary>
-    public string Name => FormattableString.Invariant($"{Scenario.Name}, set {Set.Name}, seed {Spec.Seed}");
+    public string Name => $"{Scenario.Name}, {(IsControl ? "control" : $"set {Set.Name}")}, "
+        + FormattableString.Invariant($"seed {Spec.Seed}");
 }
 
 /// <summary>Expands scenarios into runs, one per set and seed, without side effects.</summary>

@@ -75,7 +75,8 @@ internal sealed class StoredScenario
         variants.Where(one => variants[0].Conditions.Concat(variants[0].Challenge)
             .Concat(variants[0].Challenge.SelectMany(one.Chances.VariantsUnder))
             .Contains(one.World)),
-        plan, run => records.GetValueOrDefault(run.Key), violations, asked: null);
+        plan, run => records.GetValueOrDefault(run.Key), violations, asked: null)
+        .WithControl(control => build.RecordOf(build.IdsOf(control)));
 
     /// <summary>How many of the scenario's runs violated an invariant, and so have no record.</summary>
     public int Violations => violations.Count;

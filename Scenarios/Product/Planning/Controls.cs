@@ -1,0 +1,49 @@
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Specs;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Plans the control of a lone set: its seeds without its faults and mishaps.</summary>
+/// <remarks>A control is derived from the planned run, and not from the file. So it keeps the run's schedule, length
+/// and compression, and a study has the same control as its expansion.</remarks>
+internal static class Controls
+{
+    /// <summary>The controls of those runs whose scenario has one. Each has the key of its run.</summary>
+    public static PlannedRun[] Of(IEnumerable<PlannedRun> runs) =>
+    [
+        .. from set in runs.Where(run => AsksWhatHappens(run.Scenario)).GroupBy(run => run.Scenario)
+           let controls = set.Select(Of).ToArray()
+           where controls.Any(control => control.Without is not [])
+           from control in controls
+           select control,
+    ];
+
+    /// <summary>A run without its faults and mishaps. If its seed drew none, that is the same run.</summary>
+    public static PlannedRun Of(PlannedRun run)
+    {
+        RunSpec spec = WithoutTwins(run);
+        SortedSet<Mishap> without = spec.Nodes.Count < run.Spec.Nodes.Count ? [Mishap.ByzantineNodes] : [];
+        without.UnionWith(Mishaps.In(run.Spec));
+        return new PlannedRun(run.Scenario, run.Set, Mishaps.Remove(spec), run.IsWatched)
+        {
+            Weight = run.Weight,
+            Without = [.. without],
+        };
+    }
+
+    /// <summary>Whether a scenario has one set, and neither compares it with anything nor judges it.</summary>
+    private static bool AsksWhatHappens(Scenario scenario) => scenario is
+    {
+        World: null, Sets.Count: 1, Conditions: [], Decides: [], Limits: [], Expectations: [],
+        Map: null, Tune: null, Strata: null, OrderingArms: [],
+    };
+
+    /// <summary>Twins are further nodes, which selectors may have drawn, so the run is resolved again.</summary>
+    private static RunSpec WithoutTwins(PlannedRun run)
+    {
+        if (run.Spec.Nodes.All(node => node.TwinOf is null)) return run.Spec;
+        Scenario honest = run.EffectiveScenario with { Liars = [], Faults = [] };
+        return Plan.CreateSpec(honest, run.Set, run.Spec.Seed, ResolvedScenario.Under(honest, run.Spec.Seed));
+    }
+}

@@ -1,0 +1,116 @@
+using FlowSim.Analysis.Result;
+using FlowSim.Faults;
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Finds each kind of fault and mishap in a run's inputs, and removes it.</summary>
+internal static class Mishaps
+{
+    private const long Everybody = 1_000_000;
+    private const int Never = int.MaxValue;
+
+    private static readonly Rule[] Rules =
+    [
+        new(Mishap.Faults, spec => spec.LinkFaults.Count + spec.NodeFaults.Count > 0,
+            spec => spec with { LinkFaults = [], NodeFaults = [] }),
+        new(Mishap.Outages, spec => spec.Outages is not null, spec => spec with { Outages = null }),
+        new(Mishap.ByzantineNodes, spec => spec.Liars is not [], spec => spec with { Liars = [] }),
+        new(Mishap.DeviatingNodes, spec => spec.Pipeline?.Deviations is [_, ..],
+            spec => spec with { Pipeline = spec.Pipeline! with { Deviations = [] } }),
+        // Without a base rate, the steps are the whole load.
+        new(Mishap.LoadSteps, spec => spec.Pipeline?.Workload is { Steps: [_, ..], CallsPerThousandSeconds: > 0 },
+            spec => spec with
+            {
+                Pipeline = spec.Pipeline! with { Workload = spec.Pipeline.Workload with { Steps = [] } },
+            }),
+        OfUpgrade(Mishap.LateOperators, upgrade => upgrade.Late is not null, upgrade => upgrade with { Late = null }),
+        // A spork's plan stages its image by such actions.
+        OfUpgrade(Mishap.Mistakes, upgrade => upgrade.Acts.Any(act => act is not OperatorAct.Stage),
+            upgrade => upgrade with { Acts = [.. upgrade.Acts.OfType<OperatorAct.Stage>()] }),
+        OfRollouts(Mishap.Mistakes, rollout => rollout.WrongPerMillion > 0,
+            rollout => rollout with { WrongPerMillion = 0, WrongImage = 0 }),
+        OfUpgrade(Mishap.Restarts, upgrade => upgrade.Operators is not { Crashes: [], Restarts: null },
+            upgrade => upgrade with { Operators = upgrade.Operators with { Crashes = [], Restarts = null } }),
+        OfUpgrade(Mishap.Restores, upgrade => upgrade.Operators.Restores is not null,
+            upgrade => upgrade with { Operators = upgrade.Operators with { Restores = null } }),
+        OfUpgrade(Mishap.Bugs, upgrade => upgrade.Images.Any(image => image.Bugs is not []),
+            upgrade => upgrade with { Images = [.. upgrade.Images.Select(image => image with { Bugs = [] })] }),
+        // A rollout that nobody follows is a plan of its own.
+        OfRollouts(Mishap.OutdatedNodes, rollout => rollout.NeverPerMillion is > 0 and < Everybody,
+            rollout => rollout with { NeverPerMillion = 0 }),
+        OfStrays(Mishap.EarlyNodes, IsEarly),
+        OfStrays(Mishap.OutdatedNodes, IsOutdated),
+        // Joiners that replace leavers are needed, and without an upgrade they cannot have the wrong software.
+        new(Mishap.JoiningNodes,
+            spec => spec.Upgrade is not null && spec.Nodes.Any(Joins)
+                && spec.Nodes.All(node => node.LastEpoch is Never),
+            spec => spec with
+            {
+                Nodes = [.. spec.Nodes.Select(node => Joins(node) ? node with { FirstEpoch = Never } : node)],
+            }),
+    ];
+
+    public static IEnumerable<Mishap> In(RunSpec spec) =>
+        Rules.Where(rule => rule.IsIn(spec)).Select(rule => rule.Kind);
+
+    public static RunSpec Remove(RunSpec spec) =>
+        Rules.Aggregate(spec, (rest, rule) => rule.IsIn(rest) ? rule.Remove(rest) : rest);
+
+    private static Rule OfUpgrade(Mishap kind, Predicate<UpgradeSpec> isIn, Func<UpgradeSpec, UpgradeSpec> remove) =>
+        new(kind, spec => spec.Upgrade is { } upgrade && isIn(upgrade),
+            spec => spec with { Upgrade = remove(spec.Upgrade!) });
+
+    private static Rule OfRollouts(Mishap kind, Func<Rollout, bool> isIn, Func<Rollout, Rollout> remove) =>
+        OfUpgrade(kind, upgrade => upgrade.Rollouts.Any(isIn), upgrade => upgrade with
+        {
+            Rollouts = [.. upgrade.Rollouts.Select(rollout => isIn(rollout) ? remove(rollout) : rollout)],
+        });
+
+    /// <summary>A rule for nodes that stray from the plan which the rest of their role follows.</summary>
+    private static Rule OfStrays(Mishap kind, Func<RunSpec, int, bool> strays) => new(kind,
+        spec => spec.Upgrade is not null && PeersOf(spec, strays).Count > 0,
+        spec => spec with { Upgrade = FollowPeers(spec, PeersOf(spec, strays)) });
+
+    /// <summary>For each stray node, the last founder of its role that follows the plan, if there is one.</summary>
+    private static Dictionary<int, int> PeersOf(RunSpec spec, Func<RunSpec, int, bool> strays)
+    {
+        int[] founders = [.. Enumerable.Range(0, spec.Nodes.Count).Where(node => spec.Nodes[node].FirstEpoch == 0)];
+        ILookup<Role, int> regular = founders.Where(node => !IsEarly(spec, node) && !IsOutdated(spec, node))
+            .ToLookup(node => spec.Nodes[node].Role);
+        return founders.Where(node => strays(spec, node) && regular.Contains(spec.Nodes[node].Role))
+            .ToDictionary(node => node, node => regular[spec.Nodes[node].Role].Last());
+    }
+
+    /// <summary>Gives some nodes the first image and the rollouts of their peers.</summary>
+    private static UpgradeSpec FollowPeers(RunSpec spec, Dictionary<int, int> peers)
+    {
+        UpgradeSpec upgrade = spec.Upgrade!;
+        return upgrade with
+        {
+            Initial = [.. upgrade.Initial.Select((_, node) => upgrade.Initial[peers.GetValueOrDefault(node, node)])],
+            Rollouts = [.. upgrade.Rollouts.Select(rollout => rollout with { Nodes = Follow(rollout.Nodes) })
+                .Where(rollout => !rollout.Nodes.Members.IsEmpty)],
+            Acts = [.. upgrade.Acts.Select(act => act with { Nodes = Follow(act.Nodes) })],
+        };
+
+        NodeSet Follow(NodeSet nodes) => new(spec.Nodes.Count, Enumerable.Range(0, spec.Nodes.Count)
+            .Where(node => nodes.Contains(peers.GetValueOrDefault(node, node))));
+    }
+
+    private static bool Joins(NodeSpec node) => node.FirstEpoch is > 0 and < Never;
+
+    private static bool IsOutdated(RunSpec spec, int node) =>
+        spec.Upgrade!.FirstOf(node).Version?.CompareTo(spec.Upgrade.Images[0].Version) < 0;
+
+    /// <summary>Whether a node is restarted at one height before the version boundary, with the software for after it.
+    /// Verifiers' regular restarts may begin before it too, but they are spread over a window.</summary>
+    private static bool IsEarly(RunSpec spec, int node) => spec.Upgrade is { Strategy: HeightCoordinatedUpgrade } hcu
+        && hcu.Rollouts.Any(rollout => rollout is { Restarts: true, AddsSwapDelay: false, Waves: [], Procedure: null }
+            && rollout.Pace == Pace.AtOnce && rollout.Nodes.Contains(node)
+            && (spec.Protocol?.Governance ?? []).Any(act => act.Call is ContractCall.SetBoundary { Boundary: var limit }
+                && rollout.NotBefore < limit.Height && hcu.Images[rollout.Image].Meets(limit.Version)));
+
+    private sealed record Rule(Mishap Kind, Predicate<RunSpec> IsIn, Func<RunSpec, RunSpec> Remove);
+}
