@@ -27,7 +27,8 @@ internal static class NextSteps
         }
         else if (!hasVerdicts)
         {
-            if (result is { Samples: [_], IsDisturbed: false } && result.Premises.Any(one => one.Label is "faults"))
+            if (result is { Samples: [_], IsDisturbed: false, Control: null }
+                && result.Premises.Any(one => one.Label is "faults"))
                 yield return new("compare", "move the fault into a condition, to see the runs without it");
             if (new OutcomeComparison(outcomes).DifferingMetric is { } metric)
                 yield return new("verdict", $"write 'decides: [{metric}]' in the scenario");

@@ -26,6 +26,10 @@ internal sealed class ArmLabels
             .ToDictionary(one => one.Set, one => one.Label);
     }
 
+    /// <summary>Gives a result's only set another name.</summary>
+    public ArmLabels(ScenarioResult result, string name) =>
+        (this.result, labels) = (result, new() { [result.Sets.Single()] = name });
+
     /// <summary>
     /// The labelled result with <see cref="NotInFlowGo"/> after each set that needs a change to flow-go. Null if there
     /// is no such set, or the report's conclusion compares no sets.

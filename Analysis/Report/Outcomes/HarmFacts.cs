@@ -17,6 +17,13 @@ internal sealed class HarmFacts(Outcomes outcomes)
 
     private readonly ScenarioResult result = outcomes.Result;
 
+    /// <summary>The stalls among which the longest are chosen.</summary>
+    public Predicate<StageStalls> Includes { get; init; } = _ => true;
+
+    /// <summary>The factor within which the sizes of a kind of harm are alike.</summary>
+    public static double FactorOf(OutcomeRank? rank) =>
+        rank is OutcomeRank.Losses ? LossFactor : HarmFindings.SizeFactor;
+
     /// <summary>The gravest first.</summary>
     public IEnumerable<Fact> List() => outcomes.Told.SelectMany(ListFacts).Concat(ListUnsealedByHalts())
         .Concat(Fact.Graded(result.Samples.SelectMany(ListStalls), HarmFindings.SizeFactor))
@@ -33,7 +40,7 @@ internal sealed class HarmFacts(Outcomes outcomes)
     private IEnumerable<Fact> ListFacts(Diagnostic finding) => Fact.Graded(
         finding.Occurrences.GroupBy(found => result.AsSampled(found.Scope))
             .Select(own => Describe(finding, own.Key, [.. own])),
-        finding.Rule.Rank is OutcomeRank.Losses ? LossFactor : HarmFindings.SizeFactor);
+        FactorOf(finding.Rule.Rank));
 
     private Fact Describe(Diagnostic finding, FindingScope scope, Occurrence[] own)
     {
@@ -82,8 +89,8 @@ internal sealed class HarmFacts(Outcomes outcomes)
     private IEnumerable<Fact> ListStalls(ScopedRuns sample)
     {
         StageStalls[] all = [.. StageStalls.Find(sample)];
-        StageStalls[] told = [.. all.Where(stage => stage.HasOwnCause).Select(stage => Downstream(stage, all)).Distinct()
-            .OrderByDescending(stage => stage.Size.Value)];
+        StageStalls[] told = [.. all.Where(stage => stage.HasOwnCause).Select(stage => Downstream(stage, all))
+            .Distinct().Where(stage => Includes(stage)).OrderByDescending(stage => stage.Size.Value)];
         return told.Where(stage => 2 * stage.Size.Value >= told[0].Size.Value)
             .DistinctBy(stage => stage.IsPlanned ? null : (StallCause?)(stage.Longest.Cause?.Cause ?? default))
             .Select(Describe);
@@ -96,7 +103,7 @@ internal sealed class HarmFacts(Outcomes outcomes)
             other is { Stage: StalledStage.Sealing, Longest.IsHalt: false } && other.IsPlanned == stalls.IsPlanned
             && other.Longest.Cause?.Cause == stalls.Longest.Cause?.Cause, stalls);
 
-    private Fact Describe(StageStalls stalls)
+    public Fact Describe(StageStalls stalls)
     {
         string label = $"{Strings.NameOf(stalls.Stage)} {(stalls.IsPlanned ? "paused as planned" : "stalled")}";
         return new(stalls.Sample.Scope, Stalled, alike => Say($"{label} for {Fact.Largest(alike)}"))

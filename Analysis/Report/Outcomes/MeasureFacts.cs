@@ -54,8 +54,8 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         if (!Differ(finality)) finality = [];
         bool isTailShared = !Differ(tails) && tails.Length == result.Samples.Count;
 
-        // A set's own stall already says how long its clients waited.
-        if (!isTailShared) tails = Array.FindAll(tails, tail => !HasStall(tail.Scope));
+        // A set's own stall already says how long its clients waited, but not how long they would have without it.
+        if (!isTailShared && result.Control is null) tails = Array.FindAll(tails, tail => !HasStall(tail.Scope));
         changes = Array.FindAll(changes, change => result.Samples.Count == 1 || !HasStall(change.Scope));
         if (changes is not []) return [.. changes, .. tails];
         if (Differ(usual) && !HasStalls) return [.. usual, .. finality, .. result.IsDisturbed ? tails : []];

@@ -44,7 +44,8 @@ internal sealed class OutcomeComparison
         .Where(fact => Scopes.Any(other => other.Set != fact.Scope.Set))
         .Select(fact => fact.Metric).FirstOrDefault(metric => metric is not null);
 
-    private static bool IsSlight(Fact[] alike) => alike[0].Rank is null
+    /// <summary>Whether alike facts would only distract from a fatal one.</summary>
+    public static bool IsSlight(params Fact[] alike) => alike[0].Rank is null
         || (alike[0].Rank is OutcomeRank.Stall && alike.All(stall => stall.Size!.Value < RunStall.Minute));
 
     private static Fact[] ListFacts(Outcomes outcomes)

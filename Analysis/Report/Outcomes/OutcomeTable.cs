@@ -54,7 +54,7 @@ internal sealed class OutcomeTable(Outcomes outcomes)
 
         if (rows is []) return new("", [], [], []);
         string caption = result.Samples.Select(sample => sample.Runs.Count).Distinct().ToArray() is [var size]
-            ? Count(size, "run") + (result.Sets.Count > 1 ? " per set" : "")
+            ? Count(size, "run") + (result.Control is not null ? " each" : result.Sets.Count > 1 ? " per set" : "")
             : "by set";
         if (result.Curve is not null) caption += levels.Axis;
         if (ShowsWorstConditions)
@@ -98,10 +98,13 @@ internal sealed class OutcomeTable(Outcomes outcomes)
             cells.Add(row.Cells.GetValueOrDefault(worst)?.Cell ?? new KeyCell(row.Otherwise(worst)));
         }
 
-        return new KeyColumn(heading, cells);
+        // No command opens a control's run, which has the key of the set's.
+        return new KeyColumn(heading,
+            worst.Set is ControlText.Set ? [.. cells.Select(cell => cell with { Run = null })] : cells);
     }
 
     private string NameOf(string? set) => result.Sets.Count == 1 ? ""
+        : result.Control is { } control ? ControlText.Heading(control, set)
         : result.Curve is null ? SweepLabels.InFull(result, set!) : levels.Name(set!);
 
     private bool IsUntested(FindingScope scope) => result.IsCancelled(scope.Set!, scope.Condition ?? "");
@@ -120,6 +123,8 @@ internal sealed class OutcomeTable(Outcomes outcomes)
     {
         if (result.Seeds > 1 && !result.AsksVerdict) yield return MeasureRows.Note;
         else if (result.Seeds > 1 && new MeasureRows(result).List().Any()) yield return MeasureRows.ShortNote;
+        if (result.Control is { Without: [_, _, ..] lacking })
+            yield return $"The control has the same seeds, {ControlText.Without(lacking)}.";
         if (Unaffected() is { } others) yield return others;
         if (!AreStored) yield return $"The signs of some problems are {SymptomText.NotStored} in these runs.";
         if (rows.Any(row => row.IsLowerBound))

@@ -13,9 +13,25 @@ internal sealed class Outcomes
     {
         IEnumerable<Diagnostic> all = findings.Concat(FindingCatalogue.Detect(OtherOutcomes.All, result, false));
         (Result, Diagnostic[] scoped) = ProblemScopes.Of(result, all);
-        All = [.. ProblemRows.InOrder(scoped)
-            .OrderBy(one => (one.Severity is not FindingSeverity.Error, one.Rule.Rank is null, one.Rule.Rank,
-                one.Rule.Tally is null))];
+        All = Sort(scoped);
+    }
+
+    private Outcomes(Outcomes own, Outcomes control)
+    {
+        (ScenarioResult set, ScenarioResult other) = (own.Result, control.Result);
+        Result = set with
+        {
+            Sets = [.. set.Sets, .. other.Sets],
+            Samples = [.. set.Samples, .. other.Samples],
+            Problems = [.. set.Problems, .. other.Problems],
+            Divergence = set.Divergence is not { } rates ? null
+                : rates with { Arms = [.. rates.Arms, .. other.Divergence?.Arms ?? []] },
+        };
+        ILookup<bool, Diagnostic> isCounted = own.All.ToLookup(finding => finding.CountsRuns);
+        IEnumerable<Diagnostic> counted = isCounted[true].Concat(control.All.Where(finding => finding.CountsRuns))
+            .GroupBy(finding => (finding.Rule.Label, finding.IsLate))
+            .Select(same => same.First() with { Occurrences = [.. same.SelectMany(finding => finding.Occurrences)] });
+        All = Sort([.. isCounted[false], .. counted]);
     }
 
     /// <summary>The result with the sets that the outcomes count, such as the mechanisms of orderings.</summary>
@@ -41,6 +57,15 @@ internal sealed class Outcomes
            where own.Length > 0
            select outcome with { Occurrences = own },
     ];
+
+    /// <summary>The same with the control as a second set; these themselves if there is none.</summary>
+    public Outcomes WithControl()
+    {
+        if (Result.Control is null) return this;
+        ScenarioResult control = new ArmLabels(Result.Control.Result, ControlText.Set).Labelled();
+        IEnumerable<FindingRule> rules = FindingCatalogue.All.Where(rule => rule.Rank is not null);
+        return new Outcomes(this, new Outcomes(control, FindingCatalogue.Detect(rules, control, isShort: true)));
+    }
 
     /// <summary>Splits a sorted list wherever an item differs from the first of its group.</summary>
     public static List<List<T>> Grouped<T>(IEnumerable<T> sorted, Func<T, T, bool> differ)
@@ -75,6 +100,9 @@ internal sealed class Outcomes
         where rule.IsAtStake is { } isAtStake && Result.Samples.Any(sample => sample.Runs.Any(isAtStake))
         where All.All(one => one.Rule != rule) && Result.Samples.All(sample => sample.Runs.All(rule.CanShow))
         select rule;
+
+    private static Diagnostic[] Sort(Diagnostic[] findings) => [.. ProblemRows.InOrder(findings).OrderBy(one =>
+        (one.Severity is not FindingSeverity.Error, one.Rule.Rank is null, one.Rule.Rank, one.Rule.Tally is null))];
 
     /// <summary>A run's story may tell a symptom that its set does not count, because other runs make up for it.
     /// </summary>

@@ -23,13 +23,14 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Func
 
     /// <summary>Some alike facts as one clause.</summary>
     /// <param name="where">Their sets and conditions, after a space.</param>
-    public Prose Tell(Fact[] alike, string where = "")
+    public Prose Tell(Fact[] alike, Prose? where = null)
     {
         Fact fact = alike[0];
         bool isAside = fact.Sequel is [' ', ..];
         Prose what = fact.Say(alike);
         Prose counted = what.Text == opened && fact.Runs is not "" ? fact.Runs.TrimStart() : what + fact.Runs;
-        return counted + (isAside ? fact.Sequel : "") + where + NameCause(fact) + (isAside ? "" : fact.Sequel);
+        return counted + (isAside ? fact.Sequel : "") + (where ?? "") + NameCause(fact)
+            + (isAside ? "" : fact.Sequel);
     }
 
     /// <summary>Null if nothing differs.</summary>

@@ -22,8 +22,10 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
         Places places = new(result, names);
         SetLines lines = new(comparison, places, absences.Deny);
         bool isOpen = comparison.Scopes.Length > 1 && !result.Unchanged.NoSetDiffers;
-        yield return lines.Write() ?? (isOpen ? "No outcome differs clearly." : null);
-        foreach (Prose sentence in TellCommon(comparison, lines, places)) yield return sentence;
+        IEnumerable<Prose?> told = result.Control is not null ? new ControlLines(outcomes.WithControl(), lines).Write()
+            : [lines.Write() ?? (isOpen ? "No outcome differs clearly." : null),
+                .. TellCommon(comparison, lines, places)];
+        foreach (Prose? sentence in told) yield return sentence;
         foreach (string metric in result.Divergence is null ? [] : result.Decides)
             yield return new ReadoutCounts(result, names).CalculatedRisk(metric);
         if (absences.List().ToArray() is [_, ..] absent) yield return $"{Capitalized(Strings.Listed(absent))}.";

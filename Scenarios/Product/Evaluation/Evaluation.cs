@@ -194,26 +194,27 @@ internal static class Evaluation
     }
 
     /// <summary>What happened in a control. It fails nothing, and has none of the faults that it might miss.</summary>
-    private static ControlResult EvaluateControl(OnRecord runs) =>
-        new([.. runs.Completed.SelectMany(run => run.Run.Without!).Distinct().Order()])
+    private static ControlResult EvaluateControl(OnRecord runs)
+    {
+        (Scenario scenario, int count) = (runs.Scenario, runs.Completed.Count);
+        ScenarioResult result = new()
         {
-            Result = new ScenarioResult
-            {
-                Scenario = runs.Scenario.Name,
-                Question = runs.Scenario.Question,
-                Kind = StudyKind.Single,
-                Nodes = runs.Scenario.Nodes.Count,
-                Seeds = runs.Completed.Count,
-                Runs = runs.Completed.Count,
-                PlannedRuns = runs.Completed.Count,
-                Sets = [runs.Scenario.Sets[0].Name],
-                Samples = [.. runs.Samples],
-                Divergence = runs.Divergence,
-                Problems = [.. ProblemSearch.Of(runs)
-                    .Where(problem => problem.Kind is not (ProblemKind.FaultNotReached or ProblemKind.ActionTooLate))
-                    .Select(problem => problem with { Status = ResultStatus.Ok })],
-            },
+            Scenario = scenario.Name,
+            Question = scenario.Question,
+            Kind = StudyKind.Single,
+            Nodes = scenario.Nodes.Count,
+            Seeds = count,
+            Runs = count,
+            PlannedRuns = count,
+            Sets = [scenario.Sets[0].Name],
+            Samples = [.. runs.Samples],
+            Divergence = runs.Divergence,
+            Problems = [.. ProblemSearch.Of(runs)
+                .Where(problem => problem.Kind is not (ProblemKind.FaultNotReached or ProblemKind.ActionTooLate))
+                .Select(problem => problem with { Set = scenario.Sets[0].Name, Status = ResultStatus.Ok })],
         };
+        return new([.. runs.Completed.SelectMany(run => run.Run.Without!).Distinct().Order()]) { Result = result };
+    }
 
     /// <summary>The seeds whose runs reached a random outage; null without outages, or with screened seeds.</summary>
     private static int? CountSeedsWithOutage(OnRecord runs)

@@ -182,7 +182,7 @@ public sealed class ReleasedTests
         string file = then.PathOf("nightly.yaml");
         string[] run = ["run", file, "--out", then.PathOf("now"), "--workers", "1", "--scenario", "start"];
         then.Call(run);
-        string record = Directory.GetFiles(then.PathOf("now/records"), "*.json", SearchOption.AllDirectories).Single();
+        string record = Directory.GetFiles(then.PathOf("now/records"), "*.json", SearchOption.AllDirectories).Min()!;
         string text = File.ReadAllText(record).Replace("flowsim-run/", "flowsim-run/9", StringComparison.Ordinal);
         File.WriteAllText(record, text);
         Assert.That(then.Call(run).Error, Does.Contain("written by another version of FlowSim"));

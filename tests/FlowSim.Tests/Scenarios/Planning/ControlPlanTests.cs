@@ -89,7 +89,7 @@ public sealed class ControlPlanTests
         job.Call("check", "--accept", "first");
         Assert.That(Stored(job), Does.Not.Contain("without faults").And.Not.Contain("not compared"));
         Assert.That(job.Run("--workers", "2").Output, Does.Contain("3 controls simulated"));
-        Assert.That(Stored(job), Does.Not.Contain("not compared"));
+        Assert.That(Stored(job), Does.Contain("without faults").And.Not.Contain("not compared"));
 
         static string Stored(Tiny job)
         {

@@ -1,0 +1,111 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.MetricFormatter;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Tells what a lone set's faults and mishaps changed, and then in one line what its control has too.
+/// </summary>
+/// <param name="outcomes">Those of the set and its control.</param>
+internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
+{
+    private readonly ScopedRuns set = outcomes.Result.Samples[0], control = outcomes.Result.Samples[1];
+    private readonly HarmFacts harms = new(outcomes);
+    private readonly IReadOnlyList<Mishap> mishaps = outcomes.Result.Control!.Without;
+    private bool hasNamedMishaps;
+
+    /// <summary>The control's harms, with the stalls of every stage.</summary>
+    private Fact[] ControlHarms => field ??=
+    [
+        .. harms.List().Where(fact => fact.Scope == control.Scope && fact.Finding is not null),
+        .. StageStalls.Find(control).Select(harms.Describe),
+    ];
+
+    /// <summary>Only the first mention names the mishaps.</summary>
+    private string Without => hasNamedMishaps ? "without" : $"without {NameMishaps()}";
+
+    public IEnumerable<Prose?> Write()
+    {
+        // A long stall that both have must not hide a shorter one that only the set has.
+        Fact[] effects = ListHarms(areShared: false), shared = ListHarms(areShared: true);
+        MeasureFacts measures = new(outcomes.Result, effects);
+        Fact[] values = [.. measures.ListMeasures()], steps = [.. measures.ListAchievements()];
+        Fact[] changes = [.. values.Concat(steps).Where(fact => HasChanged(fact, [.. values, .. steps]))];
+        Fact[] kept = [.. steps.Except(changes).Where(step => step.Scope == set.Scope && step.Size is null)];
+        if (effects.Concat(shared).Any(fact => fact.IsFatal))
+            (effects, shared, changes, kept) = (DropSlight(effects), DropSlight(shared), [], []);
+
+        bool failsAnyway = shared.Any(fact => fact.IsFatal);
+        if (failsAnyway) yield return TellShared(shared);
+        else if (effects is [] && !changes.Intersect(values).Any()) yield return TellNoEffect();
+        foreach (Fact effect in effects) yield return Tell(effect, FindCounterpart(effect, ControlHarms));
+        foreach (Fact change in changes) yield return Tell(change, FindCounterpart(change, [.. values, .. steps]));
+        foreach (Fact step in kept) yield return Tell(step, null);
+        foreach (Fact avoided in ControlHarms.Where(fact => fact.IsFatal
+            && !effects.Concat(shared).Any(own => own.Label == fact.Label)))
+            yield return $"Only {Without}, {lines.Tell([avoided])}.";
+        if (!failsAnyway) yield return TellShared(shared);
+    }
+
+    private static Fact[] DropSlight(Fact[] facts) => Array.FindAll(facts, fact => !OutcomeComparison.IsSlight(fact));
+
+    private Fact[] ListHarms(bool areShared) =>
+    [
+        .. new HarmFacts(outcomes) { Includes = stalls => IsShared(harms.Describe(stalls)) == areShared }.List()
+            .Where(fact => fact.Scope == set.Scope && IsShared(fact) == areShared),
+    ];
+
+    private Fact? FindCounterpart(Fact fact, Fact[] among) =>
+        Array.Find(among, other => other.Scope == control.Scope && other.Label == fact.Label);
+
+    /// <summary>Which runs have a lesser harm is much a matter of chance, but each halt or divergence counts.</summary>
+    private bool IsShared(Fact harm) => FindCounterpart(harm, ControlHarms) is { } other && HaveOneSize(harm, other)
+        && Math.Abs(harm.Count!.Share - other.Count!.Share) <= (harm.IsFatal ? 0 : 0.5);
+
+    private static bool HaveOneSize(Fact harm, Fact other) =>
+        Fact.Graded([harm, other], HarmFacts.FactorOf(harm.Rank)).All(fact => fact.Grade == 0);
+
+    private bool HasChanged(Fact measure, Fact[] all) => measure.Scope == set.Scope && !measure.IsMinor
+        && FindCounterpart(measure, all)?.Likeness != measure.Likeness;
+
+    /// <param name="other">The control's counterpart; null for none.</param>
+    private Prose Tell(Fact fact, Fact? other)
+    {
+        Prose? value = other switch
+        {
+            null => null,
+            { Count: { } count } when HaveOneSize(fact, other) => Prose.Say($"{count.Runs} of {count.OfRuns}"),
+            { Size: { } size } => size.Alone().Words,
+            _ => null,
+        };
+        return Capitalized(lines.Tell([fact], value is null ? null : Prose.Say($" ({value} {Without})"))) + ".";
+    }
+
+    private Prose TellNoEffect()
+    {
+        Prose verdict = $"No clear harm came from {NameMishaps()}";
+        MetricDefinition? latency = new ClientWaits(outcomes.Result).Median;
+        return (ClientWaits.ReadUsual(set, latency), ClientWaits.ReadUsual(control, latency)) is ({ } own, { } other)
+            ? verdict + Prose.Say($": {latency!.Called} was {own.Median} ({other.Median} without).")
+            : verdict + ".";
+    }
+
+    /// <summary>Only a fatal harm keeps its details, as the others are not what was asked about.</summary>
+    private Prose? TellShared(Fact[] shared)
+    {
+        if (shared is []) return null;
+        IEnumerable<Prose> clauses =
+            from fact in shared
+            let other = FindCounterpart(fact, ControlHarms)!
+            let runs = fact.Count!.Share < 1 && fact.Runs == other.Runs ? fact.Runs : ""
+            let brief = fact with { Cause = "", Runs = runs, Sequel = fact.Sequel is [' ', ..] ? "" : fact.Sequel }
+            select lines.Tell([fact.IsFatal ? fact : brief, other]);
+        return $"{(hasNamedMishaps ? "Either way" : $"With or {Without}")}, {Prose.Join("; ", clauses)}.";
+    }
+
+    private string NameMishaps()
+    {
+        hasNamedMishaps = true;
+        return ControlText.Names(mishaps);
+    }
+}

@@ -1,0 +1,68 @@
+using FlowSim.Tests.Scenarios;
+using static FlowSim.Tests.Generated.Choices;
+
+namespace FlowSim.Tests.Generated;
+
+/// <summary>A generated lone set's control says what the file without its faults says, and changes nothing else.
+/// </summary>
+/// <remarks>FLOWSIM_OUTCOMES in the environment selects other seeds: <c>7</c> or <c>8..59</c>.</remarks>
+[Long]
+public sealed class ControlPropertyTests
+{
+    private static readonly string[] Roles = ["consensus", "collection", "execution", "verification", "access"];
+
+    private static IEnumerable<int> Seeds =>
+        Numbers("FLOWSIM_OUTCOMES") ?? Enumerable.Range(0, Sizes.Of(4, full: 40));
+
+    [TestCaseSource(nameof(Seeds))]
+    public void Each_column_is_the_table_of_its_own_file(int seed)
+    {
+        Choices draw = new(seed);
+        string[] plan =
+        [
+            "nodes: { consensus: 4, collection: 2, execution: 3, verification: 3, access: 1 }", draw.Seeds(2),
+            "duration: 4m", "warmup-views: 10", "pipeline: { workload: { rate: 1 } }",
+            .. seed % 2 == 0 ? [] : (string[])[Script(draw)],
+        ];
+        string yaml = AnyStudy.FileOf([.. plan, $"faults: [{Fault(draw)}]"]);
+        using Tiny paired = new(yaml), alone = new(yaml), calm = new(AnyStudy.FileOf(plan));
+        (int code, string terminal, _) = paired.AsTyped("run");
+        string context = $"{terminal}\nSeed {Text(seed)}: {yaml}";
+        calm.AsTyped("run");
+        // A study from shards has no control.
+        alone.AsTyped("run", "--shard", "1/1");
+        Assert.That(alone.AsTyped("run").Code, Is.EqualTo(code), context);
+        Assert.That(paired.LastResult!.Findings.Select(finding => finding.Message),
+            Is.EqualTo(alone.LastResult!.Findings.Select(finding => finding.Message)), context);
+        foreach (string file in (string[])["runs.csv", "estimates.csv"])
+            Assert.That(paired.DerivedFiles()[file], Is.EqualTo(alone.DerivedFiles()[file]), $"{file}: {context}");
+
+        Assert.That(Column(paired, 0), Is.SupersetOf(Column(alone, 0)), context);
+        Assert.That(Column(paired, 1), Is.SupersetOf(Column(calm, 0)), context);
+        if (!paired.LastResult.Answer.StartsWith("No clear harm", StringComparison.Ordinal)) return;
+        Assert.That(Harms(alone), Is.SubsetOf(Harms(calm)), context);
+    }
+
+    /// <summary>The rows that are no part of another, as a part may be listed only for the other column.</summary>
+    private static string[] Column(Tiny job, int column)
+    {
+        KeyTable table = ResultText.Of(job.LastResult!).Parts.Problems!;
+        return [.. table.Rows.Zip(table.Columns[column].Cells).Where(pair => !pair.First.IsPart)
+            .Select(pair => $"{KeyOf(pair.First)}: {pair.Second.Text}")];
+
+        // A finding's words cover both columns, so only its code stays the same.
+        static string KeyOf(KeyRow row) => ProblemCounts.CodeIn(row.Label) is not "" and var code ? code : row.Label;
+    }
+
+    private static IEnumerable<SymptomKind> Harms(Tiny job) =>
+        job.LastResult!.Samples[0].Symptoms.Select(symptom => symptom.Kind);
+
+    private static string Fault(Choices draw) => Map(
+        $"{draw.Pick("crash", "pause")}: {{ role: {draw.Pick(Roles)}, {draw.Pick("count: 1", "share: 100%")} }}",
+        $"during: 40s..{draw.Pick("45s", "80s", "130s", "")}");
+
+    private static string Script(Choices draw) =>
+        "upgrade: " + Map("images: [{ name: old, version: 0.42.0 }, { name: new, version: 0.42.1 }]",
+            "operators: " + Map(draw.One("downtime", "5s", "20s", "70s")),
+            $"rollouts: [{{ image: new, of: {{ role: {draw.Pick(Roles)} }}, from: 60s }}]");
+}
