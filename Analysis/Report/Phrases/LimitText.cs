@@ -131,13 +131,14 @@ internal static class LimitText
     public static string Cell(SetStanding set, bool isShort) => Cell([.. LimitResult.Of(set)], isShort);
 
     /// <summary>Why the last set of a decision has not met the limits: one that rules out a rival does not apply to it.
-    /// Null if all of those do.</summary>
+    /// Null if all of those do, or compare with it.</summary>
     public static string? Exemption(ScenarioResult result, Decision decision, string set)
     {
         BoundResult[] limits = [.. result.Bounds.Where(bound => bound.Key is BoundKey.Limits)];
         int[] own = [.. limits.Where(limit => limit.Set == set).Select(limit => limit.Entry)];
         BoundResult? escaped = Array.Find(limits, limit => limit.Verdict is not BoundVerdict.Met
-            && !own.Contains(limit.Entry) && decision.Ranking.Any(rival => rival.Set == limit.Set));
+            && !own.Contains(limit.Entry) && limit.Check.Bound.ReferenceOf(limit.Set) != set
+            && decision.Ranking.Any(rival => rival.Set == limit.Set));
         if (escaped is null) return null;
         return own is [] ? "remains, but no limit applies to it"
             : $"remains, but the limit on {result.Labelled(escaped.Metric).Called} does not apply to it";

@@ -8,13 +8,13 @@ namespace FlowSim.Analysis.Report;
 /// <remarks>Switchovers, divergences and stuck nodes have chapters of their own.</remarks>
 internal sealed class FateChapters(Measurement run, RecordedTimeline timeline, StoryWords words)
 {
-    /// <summary>A group with more times has one chapter, with the first and the last.</summary>
+    /// <summary>A group with more times, or with random ones, has one chapter with the first and the last.</summary>
     private const int MostTimes = 4;
 
     public IEnumerable<Chapter> All() =>
     [
         .. (run.Health?.Nodes ?? []).Where(fate => TimeOf(fate) > SimTime.Zero).OrderBy(TimeOf)
-            .GroupBy(fate => (fate.Kind, fate.Ending, fate.BackAt is null)).SelectMany(OfGroup),
+            .GroupBy(fate => (fate.Kind, fate.Ending, fate.IsRandom, fate.BackAt is null)).SelectMany(OfGroup),
         .. Keyless(),
     ];
 
@@ -22,7 +22,7 @@ internal sealed class FateChapters(Measurement run, RecordedTimeline timeline, S
     {
         NodeFate[][] alike = [.. fates
             .GroupBy(fate => (words.Time(TimeOf(fate)!.Value), CatchUp([fate])), (_, same) => same.ToArray())];
-        return alike.Length <= MostTimes ? alike.Select(Tell) : [Tell([.. fates])];
+        return alike.Length <= MostTimes && !alike[0][0].IsRandom ? alike.Select(Tell) : [Tell([.. fates])];
     }
 
     /// <summary>Null for a fate that other chapters tell in full.</summary>
@@ -44,9 +44,13 @@ internal sealed class FateChapters(Measurement run, RecordedTimeline timeline, S
         string? sequel = Sequel(same);
         string text = words.Clause(nodes, Predicate(same[0])) + until
             + (sequel is null ? "" : $", and {(nodes is [_] ? Strings.Singular(sequel) : sequel)}");
-        return new Chapter(first, ChapterKind.Outcome, StoryWords.Sentence(text))
+
+        // A return alone only precedes the chapter on a divergence or a stuck node.
+        bool isAside = same[0].IsRandom || same[0].Ending >= FateEnding.Repaired;
+        return new Chapter(first, isAside ? ChapterKind.Progress : ChapterKind.Outcome, StoryWords.Sentence(text))
         {
             Nodes = nodes,
+            Outcome = same[0].CatchUp is null ? null : $"{words.Nodes(nodes, Naming.Short)} caught up{CatchUp(same)}",
             Series = new EventSeries("fates of nodes", MostTimes),
         };
     }

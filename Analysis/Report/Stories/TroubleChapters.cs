@@ -62,12 +62,7 @@ internal sealed partial class TroubleChapters(
     [
         .. Divergences(), .. Exposures(), .. Stuck(), .. LoadChapters.Of(spec, run), .. UntoldStalls(),
         .. Disruptions.Except(Onset.Skip(1)).Where(one => !IsToldAsOverload(one))
-            .SelectMany(Of, (one, chapter) => chapter with
-            {
-                Series = SeriesOf(one),
-                Episode = one,
-                Outcome = IsInHeadline(one) ? null : OutcomeOf(StallOf(one)),
-            }),
+            .SelectMany(Of, (one, chapter) => chapter with { Series = SeriesOf(one), Episode = one }),
         .. Others().Append(End()).Select(one => one with { Series = EventSeries.Unique }),
     ];
 
@@ -178,7 +173,13 @@ internal sealed partial class TroubleChapters(
         bool isLater = one.SeenAt > one.During.From + Causes.StallTracker.Onset.Times(3, 2);
         string planned = one.Obstacle.Cause is StallCause.LateVerifiers ? ", as planned, for the drain's window" : "";
         bool beginsAsPlanned = planned is not "" || IsPlanned(one);
-        if (isLater) yield return new(one.During.From, kind, $"{begins}{planned}.") { IsPlanned = beginsAsPlanned };
+        string? outcome = IsInHeadline(one) ? null : OutcomeOf(StallOf(one));
+        if (isLater)
+        {
+            yield return new(one.During.From, kind, $"{begins}{planned}.")
+            { IsPlanned = beginsAsPlanned, Outcome = outcome };
+        }
+
         string text = (isLater ? $"{one.Of} stays stopped" : begins) + Reason(one);
         string nodes = IsPlanned(one) ? "" : CauseText.Nodes(one.Obstacle, words);
         yield return new Chapter(isLater ? one.SeenAt : one.During.From, kind, text + nodes)
@@ -190,6 +191,7 @@ internal sealed partial class TroubleChapters(
             IsPlanned = IsPlanned(one),
             ShownAt = one.SeenAt,
             IsKey = isMain && !LeadsWithDivergence,
+            Outcome = isLater ? null : outcome,
         };
         if (one.During.Until is not { } until || !hasEnd) yield break;
         string ending = $"{ends}{FinalResumption(one)}.";

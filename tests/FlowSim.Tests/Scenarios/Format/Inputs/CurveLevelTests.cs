@@ -60,7 +60,7 @@ public sealed class CurveLevelTests
         ScenarioResult result =
             Run(Links, Delays, Sets, "limits: [{ metric: wait-to-finality-p50, max: 1%, than: a }]");
         Assert.That(ResultText.Of(result).ListSentences(Section.Verdict),
-            Does.Contain("At every level, only a remains, but no limit applies to it."));
+            Does.Contain("At every level, only a is shown to meet the limits."));
     }
 
     [Test]
