@@ -41,10 +41,13 @@ internal static class RunStalls
     public static RunStall? Longest(Measurement run, bool isPlanned) =>
         Told(run, isPlanned).MaxBy(one => one.Length.Seconds.Value);
 
-    /// <summary>Each stage's longest stall, and its longest planned pause.</summary>
-    public static IEnumerable<RunStall> LongestByStage(Measurement run) =>
-        Told(run, isPlanned: false).Concat(Told(run, isPlanned: true)).GroupBy(stall => (stall.Stage, stall.IsPlanned),
-            (_, same) => same.MaxBy(stall => stall.Length.Seconds.Value)!);
+    /// <summary>Each stage's longest stall, and its longest planned pause. Clients notice a stall of execution as one
+    /// of sealing, so that counts too.</summary>
+    public static IEnumerable<RunStall> LongestByStage(Measurement run) => Of(run)
+        .Where(stall => stall.Length.Seconds.Value > ShortestTold.TotalSeconds
+            && (IsOfItsOwn(stall) || stall.Follows is SymptomKind.ExecutionStall))
+        .GroupBy(stall => (stall.Stage, stall.IsPlanned))
+        .Select(same => same.MaxBy(stall => stall.Length.Seconds.Value)!);
 
     /// <summary>Whether a run halted. A run of which only the metrics are known has no stalls to ask.</summary>
     public static bool HasHalt(Measurement run)

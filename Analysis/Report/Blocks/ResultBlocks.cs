@@ -28,7 +28,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     {
         string[] shown = sets.Leading();
         ResultBlock[] all = Blocks(choice.OfResults(), shown);
-        ResultBlock[] blocks = Array.FindAll(all, block => HasValue(block) && !IsZeroByConstruction(block));
+        ResultBlock[] blocks = Array.FindAll(all, block => HasValue(block) && !OnlyRepeatsPlan(block));
         if (blocks is []) blocks = [.. all.OrderByDescending(HasValue).Take(1)];
         List<string> notes = [];
         if (blocks.SelectMany(block => block.Rows).Any(HasSurprisingChange)) notes.Add(PairedChange.Definition);
@@ -135,7 +135,10 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
 
     private static bool HasValue(BlockRow row) => row.Value is not BlockRows.Unmeasured;
 
-    /// <summary>Such a block only repeats the plan, and is left to the details.</summary>
+    /// <summary>A zero by construction is left to the details, unless the file asks for its metric.</summary>
+    private bool OnlyRepeatsPlan(ResultBlock block) => IsZeroByConstruction(block)
+        && !(result.NamesMetric && result.KeyMetrics.Contains(block.Rows[0].Key!.Metric));
+
     private static bool IsZeroByConstruction(ResultBlock block) => block.Rows.Where(HasValue)
         .All(row => (row.Value + row.Interval).EndsWith(DivergenceRows.ZeroMark, StringComparison.Ordinal));
 

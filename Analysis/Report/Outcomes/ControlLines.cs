@@ -32,13 +32,16 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
         Fact[] values = [.. measures.ListMeasures()], steps = [.. measures.ListAchievements()];
         Fact[] changes = [.. values.Concat(steps).Where(fact => HasChanged(fact, [.. values, .. steps]))];
         Fact[] kept = [.. steps.Except(changes).Where(step => step.Scope == set.Scope && step.Size is null)];
+        Fact[] fates = [.. FateFacts.List(outcomes.Result).Where(fate => fate.Scope == set.Scope)];
         if (effects.Concat(shared).Any(fact => fact.IsFatal))
-            (effects, shared, changes, kept) = (DropSlight(effects), DropSlight(shared), [], []);
+            (effects, shared, fates, changes, kept) =
+                (DropSlight(effects), DropSlight(shared), DropSlight(fates), [], []);
 
         bool failsAnyway = shared.Any(fact => fact.IsFatal);
         if (failsAnyway) yield return TellShared(shared);
         else if (effects is [] && !changes.Intersect(values).Any()) yield return TellNoEffect();
         foreach (Fact effect in effects) yield return Tell(effect, FindCounterpart(effect, ControlHarms));
+        foreach (Fact fate in fates) yield return Tell(fate, null);
         foreach (Fact change in changes) yield return Tell(change, FindCounterpart(change, [.. values, .. steps]));
         foreach (Fact step in kept) yield return Tell(step, null);
         foreach (Fact avoided in ControlHarms.Where(fact => fact.IsFatal

@@ -45,6 +45,9 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], Prose
     /// <summary>Whether it is told only if no graver topic differs.</summary>
     public bool IsMinor { get; init; }
 
+    /// <summary>Whether it is about nodes that the file singles out, and so is told even beside a fatal harm.</summary>
+    public bool IsAsked { get; init; }
+
     /// <summary>Whether it is a fork, a halt or a divergence, beside which lesser facts hardly matter.</summary>
     public bool IsFatal => Rank <= OutcomeRank.Divergence && Finding?.Rule.Concern is not Concern.Exposure;
 

@@ -114,7 +114,7 @@ internal sealed class HarmFacts(Outcomes outcomes)
             Size = stalls.Size,
             Count = stalls.Count,
             Runs = NameRuns(stalls.Count, countsAll: result.AsksVerdict),
-            Cause = stalls.IsPlanned ? "" : CauseText.InGeneral(stalls.Longest.Cause) ?? "",
+            Cause = stalls.IsPlanned ? "" : CauseText.InGeneral(stalls.Longest) ?? "",
             Sequel = stalls.Longest.IsOpen ? ", and had not resumed at the end" : "",
             Metric = stalls.Stage switch
             {

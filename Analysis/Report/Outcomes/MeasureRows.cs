@@ -82,6 +82,7 @@ internal sealed class MeasureRows(ScenarioResult result)
             yield return MakeRow(Capitalized(finality.Called), sample => ClientWaits.ReadUsual(sample, finality)?.Median);
         yield return MakeRow("Lost views", MeasureFacts.ReadLostViews);
         yield return MakeRow("Largest sealing lag, in blocks", ReadLag);
+        yield return MakeRow("Longest time to catch up", FateFacts.ReadCatchUp);
         yield return MakeRow("Length of the rollout", plan.RolloutLengths);
         yield return MakeRow("Time of the activation", plan.Activations);
         yield return MakeRow("Epoch's end, vs its target",

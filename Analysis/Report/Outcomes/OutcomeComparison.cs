@@ -45,7 +45,7 @@ internal sealed class OutcomeComparison
         .Select(fact => fact.Metric).FirstOrDefault(metric => metric is not null);
 
     /// <summary>Whether alike facts would only distract from a fatal one.</summary>
-    public static bool IsSlight(params Fact[] alike) => alike[0].Rank is null
+    public static bool IsSlight(params Fact[] alike) => alike[0] is { Rank: null, IsAsked: false }
         || (alike[0].Rank is OutcomeRank.Stall && alike.All(stall => stall.Size!.Value < RunStall.Minute));
 
     private static Fact[] ListFacts(Outcomes outcomes)
@@ -56,6 +56,6 @@ internal sealed class OutcomeComparison
         // That only some plans have a rollout or an activation is the file's own input.
         IEnumerable<Fact> achievements = measures.ListAchievements().GroupBy(fact => fact.Topic)
             .Where(same => harms is [] || same.Count() == outcomes.Scopes.Length).SelectMany(same => same);
-        return [.. harms, .. measures.ListMeasures(), .. achievements];
+        return [.. harms, .. FateFacts.List(outcomes.Result), .. measures.ListMeasures(), .. achievements];
     }
 }

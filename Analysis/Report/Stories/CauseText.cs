@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Report;
@@ -16,6 +17,16 @@ internal static class CauseText
     /// <summary>The same without a run's block, chunk or timeout; null if no cause is known.</summary>
     public static string? InGeneral(Blocker? obstacle) =>
         obstacle?.Row(isGeneral: true).Reason is { } reason ? $", because {reason}" : null;
+
+    /// <summary>The same for a stall, which several clusters may have had at once.</summary>
+    public static string? InGeneral(RunStall stall)
+    {
+        if (stall.Cause?.Cause is not StallCause.LostClusterQuorum) return InGeneral(stall.Cause);
+        int clusters = stall.Run.Disruptions!.Where(other => other.Obstacle.Cause is StallCause.LostClusterQuorum
+            && stall.Simulated.Overlaps(other.During)).DistinctBy(other => other.Obstacle.Index).Count();
+        return clusters > 1 ? $", because {Strings.Count(clusters, "cluster")} lost their quorum"
+            : InGeneral(stall.Cause);
+    }
 
     /// <summary>A sentence on what each node did, after a space; empty without nodes.</summary>
     public static string Nodes(Blocker obstacle, StoryWords words) => obstacle.Nodes.Count == 0 ? "" : " "

@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using static FlowSim.Analysis.Report.Strings;
-using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
@@ -12,11 +11,31 @@ internal sealed class FateText
     private const int MostNamed = 2;
 
     private readonly (Measurement Run, NodeFate Fate)[] all;
-    private readonly int ofRuns;
 
-    private FateText((Measurement Run, NodeFate Fate)[] all, int ofRuns) => (this.all, this.ofRuns) = (all, ofRuns);
+    private FateText((Measurement Run, NodeFate Fate)[] all) => this.all = all;
 
-    public FateEnding Ending => First.Ending;
+    /// <summary>What its nodes share. The gravest is the greatest.</summary>
+    public (FateEnding Ending, FateKind Kind, bool IsRandom, bool IsBack, bool HasSwitched) Key => KeyOf(First);
+
+    /// <summary>The number of runs that have such a node.</summary>
+    public int Runs => NodesByRun.Length;
+
+    /// <summary>In seconds; null if they did not catch up, or if time compression hides how long that takes.</summary>
+    public double? LongestCatchUp => CatchUpTimes.Max(seconds => (double?)seconds);
+
+    /// <summary>The clause without names, numbers or times.</summary>
+    public string Topic => $"{Adjective(First)}nodes {new FateText(all) { IsGeneral = true }.Predicate.Text}";
+
+    private double[] CatchUpTimes => [.. all.Where(own => own.Run.Clock is null)
+        .Select(own => own.Fate.CatchUp?.TotalSeconds).OfType<double>()];
+
+    /// <summary>Whether it words the <see cref="Topic"/>.</summary>
+    private bool IsGeneral { get; init; }
+
+    private Prose Predicate =>
+        Joined(((Prose?[])[IsGeneral ? null : Return(), End(), Switch()]).OfType<Prose>(), "and");
+
+    private string Were => Most == 1 && !IsGeneral ? "was" : "were";
 
     private NodeFate First => all[0].Fate;
 
@@ -24,8 +43,6 @@ internal sealed class FateText
         [.. all.GroupBy(own => own.Run.Key, (_, same) => same.Select(own => own.Fate.Node).Distinct().ToArray())];
 
     private int Most => NodesByRun.Max(nodes => nodes.Length);
-
-    private string Were => Most == 1 ? "was" : "were";
 
     /// <summary>The groups in one set's runs, the gravest first; none if a run did not store its fates.</summary>
     public static FateText[] Find(IReadOnlyList<Measurement> runs)
@@ -35,11 +52,13 @@ internal sealed class FateText
         [
             .. runs.Where(run => run.ForkedSince is null)
                 .SelectMany(run => run.Health!.Nodes!, (run, fate) => (run, fate))
-                .GroupBy(own => (own.fate.Ending, own.fate.Kind, own.fate.IsRandom, own.fate.BackAt is null,
-                    own.fate.SwitchedAt is null))
-                .OrderByDescending(same => same.Key).Select(same => new FateText([.. same], runs.Count)),
+                .GroupBy(own => KeyOf(own.fate))
+                .OrderByDescending(same => same.Key).Select(same => new FateText([.. same])),
         ];
     }
+
+    /// <summary>The same group in the runs of several sets.</summary>
+    public static FateText Merge(IEnumerable<FateText> groups) => new([.. groups.SelectMany(nodes => nodes.all)]);
 
     /// <summary>How long some nodes took to catch up, after a space; empty without a time.</summary>
     public static Prose CatchUp(double[] seconds)
@@ -52,26 +71,31 @@ internal sealed class FateText
     }
 
     /// <summary>A clause that begins with the nodes.</summary>
-    public Prose Clause()
-    {
-        Prose[] steps = [.. ((Prose?[])[Return(), End(), Switch()]).OfType<Prose>()];
-        string runs = NodesByRun.Length == ofRuns ? "" : Invariant($" in {NodesByRun.Length} of {ofRuns} runs");
-        return Subject() + " " + Joined(steps, "and") + runs;
-    }
+    public Prose Clause() => Subject() + " " + Predicate;
 
+    private static (FateEnding, FateKind, bool, bool, bool) KeyOf(NodeFate fate) =>
+        (fate.Ending, fate.Kind, fate.IsRandom, fate.BackAt is not null, fate.SwitchedAt is not null);
+
+    private static string Adjective(NodeFate fate) => fate.Kind switch
+    {
+        FateKind.Late => "late ",
+        FateKind.Restored => "restored ",
+        FateKind.Joining => "new ",
+        FateKind.CutOff => "disconnected ",
+        FateKind.Offline => "returning ",
+        _ => "",
+    };
+
+    /// <summary>It never begins with a name, which must keep its case in a sentence.</summary>
     private string Subject()
     {
         string[] names = [.. all.Select(own => own.Fate.Node).Distinct()];
         bool isFixed = NodesByRun.All(nodes => nodes.Length == Most);
-        if (isFixed && names.Length == Most && Most <= MostNamed && !First.IsRandom) return Joined(names, "and");
-        string role = all.All(own => own.Fate.Role == First.Role) ? $"{NameOf(First.Role)} " : "";
-        string kind = First switch
-        {
-            { Kind: FateKind.Late } => "late ",
-            { IsRandom: true } => First.Kind is FateKind.Restored ? "restored " : "restarted ",
-            _ => "",
-        };
-        return (isFixed ? "" : "up to ") + Count(Most, $"{kind}{role}node");
+        string kind = First.IsRandom || First.Kind is FateKind.Late ? Adjective(First) : "";
+        if (isFixed && names.Length == Most && Most <= MostNamed && !First.IsRandom)
+            return $"{kind}{(Most == 1 ? "node" : "nodes")} {Joined(names, "and")}";
+        if (all.All(own => own.Fate.Role == First.Role)) kind += $"{NameOf(First.Role)} ";
+        return Most == 1 ? $"one {kind}node" : (isFixed ? "" : "up to ") + Count(Most, $"{kind}node");
     }
 
     /// <summary>Random events have no time to tell, and a node that follows the chain from the start has no return.
@@ -92,8 +116,7 @@ internal sealed class FateText
     private Prose? End() => First switch
     {
         { Ending: FateEnding.CaughtUp, Kind: FateKind.Joining } when First.BackAt == SimTime.Zero => null,
-        { Ending: FateEnding.CaughtUp } => "caught up" + CatchUp(
-            [.. all.Where(own => own.Run.Clock is null).Select(own => own.Fate.CatchUp!.Value.TotalSeconds)]),
+        { Ending: FateEnding.CaughtUp } => "caught up" + CatchUp(IsGeneral ? [] : CatchUpTimes),
         { Ending: FateEnding.Pending, Kind: FateKind.Leaving } => "had not left by the end",
         { Ending: FateEnding.Pending, Kind: FateKind.Late } => "had not been upgraded by the end",
         { Ending: FateEnding.Pending } => "got no snapshot",
@@ -112,8 +135,7 @@ internal sealed class FateText
         { Kind: FateKind.Joining, SwitchedAt: null } => "did not join",
         { SwitchedAt: null } => null,
         { Kind: FateKind.Joining, Ending: FateEnding.CaughtUp } => $"joined{When(fate => fate.SwitchedAt)}",
-        { Kind: FateKind.Joining } =>
-            $"became {(Most == 1 ? "a member" : "members")}{When(fate => fate.SwitchedAt)} all the same",
+        { Kind: FateKind.Joining } => $"still joined{When(fate => fate.SwitchedAt)}",
         { Kind: FateKind.Ejected } => $"{Were} ejected{When(fate => fate.SwitchedAt)}",
         _ => $"left{When(fate => fate.SwitchedAt)}",
     };
@@ -121,7 +143,7 @@ internal sealed class FateText
     /// <summary>The time that all share, or else the latest.</summary>
     private string When(Func<NodeFate, SimTime?> timeOf)
     {
-        if (First.IsRandom) return "";
+        if (First.IsRandom || IsGeneral) return "";
         string[] times = [.. all.OrderBy(own => RunClock.RealTime(own.Run, timeOf(own.Fate)!.Value))
             .Select(own => StoryWords.Time(timeOf(own.Fate)!.Value, RunClock.Of(own.Run)))];
         return $" {(times[0] == times[^1] ? "at" : "by")} {times[^1]}";

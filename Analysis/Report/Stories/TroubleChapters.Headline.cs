@@ -45,7 +45,9 @@ internal sealed partial class TroubleChapters
 
         string[] consequences = [.. symptoms.Where(one => one is { IsConsequence: true, FollowsDivergence: false })
             .GroupBy(one => one.Kind is >= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall)
-            .SelectMany(same => same.Key ? [Joined(same.Select(Stage), "and") + " stalled"] : same.Select(Plain))];
+            .SelectMany(same => same.Key && same.Count() > 1
+                ? [Joined(same.Select(Stage), "and") + " stalled"]
+                : same.Select(Plain))];
         if (consequences is not []) yield return $"As a result, {Joined(consequences, "and")}.";
         if (Divergence() is { } divergence) yield return divergence;
         if (IsHalted) yield break;

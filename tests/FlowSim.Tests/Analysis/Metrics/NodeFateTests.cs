@@ -57,7 +57,7 @@ public sealed class NodeFateTests
             StalledRun.Simulate("faults: [ { crash: { role: consensus, count: 2 }, during: 10s..40s } ]", 70);
 
         Assert.That(run["catch-up-time"], Is.Zero);
-        Assert.That(Told(run), Does.Match("^consensus-00. and consensus-00. were back at 40 s and caught up at once$"));
+        Assert.That(Told(run), Does.Match("^nodes consensus.* were back at 40 s and caught up at once$"));
     }
 
     [Test]
@@ -71,9 +71,9 @@ public sealed class NodeFateTests
             StalledRun.Simulate("faults: [ { crash: { nodes: [execution-001] }, during: 10s.. } ]", 30);
 
         Assert.That(behind.Find("catch-up-time"), Is.EqualTo(new Bounded(30, Bound.AtLeast)));
-        Assert.That(Told(behind), Is.EqualTo("execution-001 was back at 20 s and had not caught up by the end"));
+        Assert.That(Told(behind), Is.EqualTo("node execution-001 was back at 20 s and had not caught up by the end"));
         Assert.That(offline["catch-up-time"], Is.Null);
-        Assert.That(Told(offline), Is.EqualTo("execution-001 stayed offline"));
+        Assert.That(Told(offline), Is.EqualTo("node execution-001 stayed offline"));
     }
 
     [TestCase("v2", true)]
@@ -99,8 +99,8 @@ public sealed class NodeFateTests
                 - { of: { nodes: [execution-003] }, leaves-after: 0 }
             """, 110);
 
-        Assert.That(Told(run), Does.Match(@"^consensus-004 bootstrapped at \d+ s, caught up .* and joined at (9\d) s; "
-            + @"execution-003 left at \1 s$"));
+        Assert.That(Told(run), Does.Match(@"^node consensus-004 bootstrapped at \d+ s, caught up .* joined at (9\d) s; "
+            + @"node execution-003 left at \1 s$"));
         Assert.That(run.Health!.Keyless!.Each, Is.EqualTo([("consensus-004", KeyLack.MissedDkg)]));
     }
 
@@ -110,7 +110,7 @@ public sealed class NodeFateTests
         Measurement run =
             StalledRun.Simulate(Epochs + "  governance: [ { at: 2s, eject: { nodes: [execution-003] } } ]", 30);
 
-        Assert.That(Told(run), Does.Match(@"^execution-003 was ejected at 1?\d s$"));
+        Assert.That(Told(run), Does.Match(@"^node execution-003 was ejected at 1?\d s$"));
     }
 
     [TestCase("keys", "5s..8s", 20, 1)]
@@ -131,7 +131,7 @@ public sealed class NodeFateTests
         Measurement run = StalledRun.Simulate(
             Epochs + "faults: [ { crash: { nodes: [consensus-001] }, during: 5s..8s, loses: keys } ]", 70);
 
-        Assert.That(Told(run), Is.EqualTo("consensus-001 was back at 8 s and got stuck"));
+        Assert.That(Told(run), Is.EqualTo("node consensus-001 was back at 8 s and got stuck"));
     }
 
     [Test]

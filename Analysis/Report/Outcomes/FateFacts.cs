@@ -1,0 +1,61 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>What became of the nodes that a file singles out, by group, in each set and condition.</summary>
+internal static class FateFacts
+{
+    /// <summary>A node's time to catch up varies much with when it happens to ask for blocks.</summary>
+    private const double Factor = 2;
+
+    /// <summary>The gravest first.</summary>
+    public static IEnumerable<Fact> List(ScenarioResult result) =>
+        from sample in result.Samples
+        from nodes in FateText.Find(sample.Runs)
+        where IsNews(nodes)
+        group (sample, nodes) by nodes.Key into same
+        orderby same.Key descending
+        let groups = same.ToDictionary(own => own.sample.Scope, own => own.nodes)
+        from fact in Fact.Graded(same.Select(own => Describe(own.sample, groups)), Factor)
+        select fact;
+
+    /// <summary>The longest time to catch up in a set's runs; null if none measured one.</summary>
+    public static Figure? ReadCatchUp(ScopedRuns sample)
+    {
+        Figure[] each = [.. sample.Runs.Where(run => run.ForkedSince is null)
+            .Select(run => run.Find(FateObserver.CatchUpTime.Name)).Where(time => time is not null)
+            .Select(time => Figure.Duration(time!.Value))];
+        return each is [] ? null : Figure.Largest(each);
+    }
+
+    /// <summary>The findings name stuck nodes, and count those that diverged after random events. That a fault outlasts
+    /// the run is the file's own input.</summary>
+    private static bool IsNews(FateText nodes) => nodes.Key switch
+    {
+        { Ending: FateEnding.Stuck } or { IsRandom: true, Ending: >= FateEnding.Repaired } => false,
+        { Kind: FateKind.Offline, Ending: FateEnding.Offline, IsBack: false } => false,
+        _ => true,
+    };
+
+    private static Fact Describe(ScopedRuns sample, Dictionary<FindingScope, FateText> groups)
+    {
+        FateText own = groups[sample.Scope];
+        bool hasCaughtUp = own.Key.Ending is FateEnding.CaughtUp;
+        return new(sample.Scope, own.Topic, alike => FateText.Merge(alike.Select(fact => groups[fact.Scope])).Clause())
+        {
+            Most = " last",
+
+            // Shorter times do not differ in any way that matters.
+            Size = own.LongestCatchUp is { } seconds
+                ? Figure.Duration(Math.Max(seconds, RunStalls.ShortestTold.TotalSeconds / Factor))
+                : null,
+            Runs = own.Runs == sample.Runs.Count ? "" : Invariant($" in {own.Runs} of {sample.Runs.Count} runs"),
+            Metric = hasCaughtUp && own.LongestCatchUp is not null ? FateObserver.CatchUpTime.Name : null,
+            IsAsked = !own.Key.IsRandom,
+        };
+    }
+}

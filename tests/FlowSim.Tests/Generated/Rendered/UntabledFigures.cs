@@ -1,0 +1,108 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using static FlowSim.Tests.Generated.PrintedNumber;
+using static FlowSim.Tests.Generated.TextSearch;
+
+namespace FlowSim.Tests.Generated;
+
+/// <summary>What no estimate stands behind is in the data files too: the runs that stalled, a drift's worst run, a
+/// divergence's period, the verdicts of limits, and the fates of nodes.</summary>
+internal sealed class UntabledFigures(RenderedStudy study)
+{
+    /// <summary>The times of a fate, which no table has.</summary>
+    public const string FateTime =
+        $@"(?<verb>back|restored|bootstrapped|reconnected|diverged|joined|left|ejected) (at|by) {Amount}";
+
+    public const string CatchUp = $"caught up (at once|(in|within) {Amount})";
+
+    private const string Amount = $"(?<amount>{Numeric}{Time})";
+
+    private const string Stall = "(?<stage>collection|finalization|execution|sealing) (?<verb>stalled|paused as planned) "
+        + $@"for [\w .]*?{Amount}( or more)? in (?<n>\d+) of (?<m>\d+) runs";
+
+    private readonly StudyData data = study.Data;
+
+    public IEnumerable<string> Violations() =>
+    [
+        .. Check(Stall, "wrong count of stalled runs", IsCounted),
+        .. Check($"by (?<amount>{Numeric})% in the worst run", "not the worst drift", IsWorstDrift),
+        .. Check($"epoch ended (up to |at least )?{Amount} (late|early)", "not the epoch's end", IsEpochEnd),
+        .. Check($"(diverged|per upgrade) over {Amount}", "not the window", IsWindow),
+        .. Check(FateTime, "not the time of a fate", IsTimeOfFate),
+        .. Check(CatchUp, "not the time to catch up", IsCatchUp),
+        .. study.BlockCells.Where(cell => cell.InBlock!.Verdict.Says("limit") && !IsVerdictOfLimit(cell))
+            .Select(cell => $"not the limit's verdict: {cell}"),
+    ];
+
+    private static PrintedNumber AmountIn(Match told) => In(told.Groups["amount"].Value)[0];
+
+    /// <summary>A clause may speak for several sets, and then has the figure of the worst.</summary>
+    private IEnumerable<string> Check(string pattern, string fault, Func<Match, DataSample, bool> holds) =>
+        from sentence in study.Sentences
+        from told in Pattern(pattern).Matches(sentence)
+        where !data.Samples.Any(sample => holds(told, sample))
+        select $"{fault}, '{told.Value}': {sentence}";
+
+    private static bool IsCounted(Match told, DataSample sample)
+    {
+        JsonElement[] own = [.. sample.Stalls
+            .Where(stall => Same(stall.Text("stage"), told.Groups["stage"].Value) && stall.Number("seconds") > 10)];
+        int listed = own.DistinctBy(stall => stall.Word("seed")).Count();
+        int grave = own.Where(stall => stall.Is("isSymptom")).DistinctBy(stall => stall.Word("seed")).Count();
+
+        // result.json leaves out an upgrade's short stalls without a cause, and does not say which were planned.
+        // Nor does it say whether transactions waited for a short obstacle to collection.
+        bool hasUpgrade = sample.Runs.Any(run => run.FindNumber("restarts") is not null);
+        int least = told.Groups["verb"].Value is not "stalled" ? 1
+            : hasUpgrade || Same(told.Groups["stage"].Value, "collection") ? grave : listed;
+        return told.Whole("m") == sample.Runs.Length && told.Whole("n") >= least
+            && told.Whole("n") <= (hasUpgrade ? sample.Runs.Length : listed);
+    }
+
+    private static double? Largest(DataSample sample, string column) =>
+        sample.Runs.Max(run => run.FindNumber(column) is { } value ? Math.Abs(value) : (double?)null);
+
+    private static bool IsWorstDrift(Match told, DataSample sample) =>
+        AmountIn(told).Is(100 * Largest(sample, ScheduleDrift.Drift.Name));
+
+    private static bool IsEpochEnd(Match told, DataSample sample) =>
+        AmountIn(told).Is(Largest(sample, EpochEnds.WorstError.Name));
+
+    private bool IsWindow(Match told, DataSample sample) => AmountIn(told)
+        .Is(data.Result.Number("divergenceRates.untilSeconds") - data.Result.Number("divergenceRates.fromSeconds"));
+
+    private IEnumerable<JsonElement> FatesOf(DataSample sample) => data.Result.Items("health")
+        .Where(health => data.ScopeOf(health) with { Stratum = sample.Scope.Stratum } == sample.Scope)
+        .SelectMany(health => health.Items("nodes"));
+
+    /// <summary>The latest or longest of the nodes that had one event and ending.</summary>
+    private IEnumerable<double?> LargestByGroup(DataSample sample, string field) => FatesOf(sample)
+        .GroupBy(fate => (fate.Text("kind"), fate.Text("ending"), fate.Is("isRandom")))
+        .Select(same => same.Max(fate => fate.Number(field)));
+
+    private bool IsTimeOfFate(Match told, DataSample sample) => LargestByGroup(sample, told.Groups["verb"].Value switch
+    {
+        "diverged" => "divergedSeconds",
+        "back" or "restored" or "bootstrapped" or "reconnected" => "backSeconds",
+        _ => "switchSeconds",
+    }).Any(AmountIn(told).Is);
+
+    private bool IsCatchUp(Match told, DataSample sample) => LargestByGroup(sample, "catchUpSeconds")
+        .Any(seconds => told.Groups["amount"].Success ? AmountIn(told).Is(seconds) : seconds < 1);
+
+    private bool IsVerdictOfLimit(ShownCell cell)
+    {
+        CellData cells = new(data);
+        string metric = cells.MetricOf(cell)!;
+        string?[] verdicts = [.. data.Result.Items("bounds")
+            .Where(bound => bound.Text("key") is "limits" && data.ScopeOf(bound) == cells.SamplesOf(cell)[0].Scope)
+            .Where(bound => PeriodMetrics.Plain(bound.Text("metric")!) == PeriodMetrics.Plain(metric))
+            .Select(bound => bound.Text("verdict"))];
+        return cell.InBlock!.Verdict switch
+        {
+            BlockRows.LimitBroken => verdicts.Contains("missed"),
+            BlockRows.LimitOpen => verdicts.Contains("unknown") && !verdicts.Contains("missed"),
+            _ => verdicts is [_, ..] && verdicts.All(verdict => verdict is "met"),
+        };
+    }
+}
