@@ -28,7 +28,9 @@ internal static class PeriodClaims
         return claims + new Claims
         {
             Evidence = [During(result, samples)],
-            Reasons = [ComparedAtWorst(result, samples), ShortRuns.Sentence(result)],
+
+            // These explain a ranking, for which a file with only limits does not ask.
+            Reasons = result.HasDefaultMetric ? [] : [ComparedAtWorst(result, samples), ShortRuns.Sentence(result)],
             Assumptions = samples.GroupBy(one => one.Condition)
                 .Select(same => ("period", (Prose?)Times(result, [.. same]))),
         };

@@ -15,6 +15,8 @@ internal sealed class UntabledFigures(RenderedStudy study)
 
     public const string CatchUp = $"caught up (at once|(in|within) {Amount})";
 
+    public const string FateNodes = @"\d+ [a-z ]*nodes(?= were back| reconnected| bootstrapped| caught up| left)";
+
     private const string Amount = $"(?<amount>{Numeric}{Time})";
 
     private const string Stall = "(?<stage>collection|finalization|execution|sealing) (?<verb>stalled|paused as planned) "

@@ -11,6 +11,9 @@ public sealed class OutcomePropertyTests
     private const string Network = "nodes: { consensus: 4, collection: 2, execution: 3, verification: 3, access: 1 }";
 
     private static readonly string[] Roles = ["consensus", "collection", "execution", "verification", "access"];
+    private static readonly string[] NodeNames = [.. Plan.Of(ScenarioFile.Of("s.yaml",
+        AnyStudy.FileOf([Network, "seeds: [1]", "duration: 1m"]))).First().Spec.Nodes.Select(node => node.Name)];
+
     private static readonly Func<Choices, string[]>[] Kinds = [Faults, Script, Study, Compressed];
 
     private static IEnumerable<int> Seeds =>
@@ -25,9 +28,13 @@ public sealed class OutcomePropertyTests
         Assert.That(whole.Results, Does.Exist, error);
         RenderedStudy study = RenderedStudy.Read(whole.Results, terminal, whole.Run().Output) with { Yaml = yaml };
         string context = $"{terminal}\nSeed {Text(seed)}: {yaml}";
+        using IDisposable all = Assert.EnterMultipleScope();
         Assert.That(LayoutRules.Violations(study), Is.Empty, context);
-        AssertThatOlderRecordsDenyNothing(whole.LastResult!);
-        Assert.That(UntoldStalls(whole), Is.Empty, context);
+        ScenarioResult result = whole.LastResult!;
+        AssertThatOlderRecordsDenyNothing(result);
+        Assert.That(UntoldStalls(whole, result), Is.Empty, context);
+        Assert.That(UnexplainedFigures(whole, result), Is.Empty, context);
+        Assert.That(result.Samples.SelectMany(sample => sample.Runs).SelectMany(WrongFates), Is.Empty, context);
 
         foreach (string shard in (string[])["1/2", "2/2"]) sharded.Run("--shard", shard);
         sharded.Run();
@@ -38,25 +45,67 @@ public sealed class OutcomePropertyTests
     private static string[] CellsOf(Tiny tiny) =>
         [.. tiny.PartsShown().Problems!.Rows.SelectMany(row => row.Cells, (row, cell) => $"{row.Label}: {cell.Text}")];
 
-    /// <summary>The stalls and pauses whose length is not in the story of the run that their cell opens.</summary>
-    private static IEnumerable<string> UntoldStalls(Tiny tiny) =>
-        from row in tiny.PartsShown().Problems!.Rows
-        where row.Label.Says("^Longest")
-        from cell in row.Cells
-        where cell.Run is not null
-        let run = cell.Run!.Value
-        let story = Wording.Flat(tiny.AsTyped("explain", "--set", run.Set, "--seed", Text((int)run.Seed)).Output)
-        let length = cell.Text.TrimStart('≥').Split(" (")[0]
-        where !story.Says("halted at|events? omitted") // Such a story leaves out lesser stalls.
+    /// <summary>The stalls and pauses of their own whose length is not in their run's story, even if that halts or
+    /// omits events.</summary>
+    private static IEnumerable<string> UntoldStalls(Tiny tiny, ScenarioResult result) =>
+        from stage in result.Samples.SelectMany(StageStalls.Find)
+        where stage.HasOwnCause
+        let run = stage.Longest.Run.Key
+        let story = Explain(tiny, "--set", run.Set, "--seed", Text((int)run.Seed))
+        let length = Figure.Duration(stage.Longest.Length.Seconds).Amount.Text
         where !story.Says($"(for|after|another) (at least )?{length}")
-            || (row.Label.Says("pause") && !story.Says("paused"))
-        select $"{row.Label} {cell.Text}: {story}";
+            || (stage.IsPlanned && !story.Says("pause|planned"))
+        select $"{stage.Stage} for {length}: {story}";
+
+    /// <summary>The worst stalls, losses and times to catch up of the Answer that <c>explain</c> does not lead to. Of
+    /// several sets, it tells the worst.</summary>
+    private static IEnumerable<string> UnexplainedFigures(Tiny tiny, ScenarioResult result)
+    {
+        string story = Explain(tiny);
+        const string Size = @"(?<size>[\d.]+ (s|min|h))";
+        string[] patterns =
+        [
+            .. StageStalls.Stages.Select(stage => $"{stage} stalled for (up to |at least )?{Size}"),
+            $"caught up (in|within) {Size}", @"(?<size>[\d,]+ of [\d,]+) transactions",
+        ];
+        return from pattern in patterns
+               let sizes = TextSearch.Pattern(pattern).Matches(result.Answer).Select(told => told.Groups["size"].Value)
+               where sizes.Any() && !story.Contains(sizes.MaxBy(size => PrintedNumber.In(size)[0].Value)!)
+               select $"{pattern}: {story}";
+    }
+
+    /// <summary>The fates that the run's course contradicts. Another observer records that.</summary>
+    private static IEnumerable<string> WrongFates(Measurement run)
+    {
+        if (RecordedTimeline.Of(run.Course) is not { } course) yield break;
+        bool isFaulted = run.Upgrade is null && run.Key.Set is not "alpha";
+        if (isFaulted && run.Health!.Nodes is []) yield return $"{run.Key} has no fate";
+        foreach (NodeFate fate in run.Health!.Nodes!)
+        {
+            TimelineEvent[] own = [.. course.Events.Where(entry => NodeNames[entry.Node] == fate.Node)];
+            bool IsBehindAt(SimTime at) => own.LastOrDefault(entry => entry.At <= at
+                && entry.Kind is LandmarkKind.FellBehind or LandmarkKind.CaughtUp).Kind is LandmarkKind.FellBehind;
+            bool isRight = fate.Ending switch
+            {
+                FateEnding.CaughtUp => fate.BackAt <= fate.EndedAt && !IsBehindAt(fate.EndedAt.Value),
+                FateEnding.Idle => !IsBehindAt(course.EndedAt),
+                FateEnding.Behind => !own.Any(entry => entry.Kind is LandmarkKind.CaughtUp && entry.At > fate.BackAt),
+                _ => true,
+            };
+            if (!isRight) yield return $"{run.Key}: {fate}";
+        }
+    }
+
+    private static string Explain(Tiny tiny, params string[] more) =>
+        Wording.Flat(tiny.AsTyped("explain", more).Output);
 
     /// <summary>Records before 0.11.0 lack the fates, before 0.6.0 the health, and before 0.5.0 short stalls.</summary>
     private static void AssertThatOlderRecordsDenyNothing(ScenarioResult result)
     {
         Assert.That(Said(run => run with { Health = run.Health! with { Fates = null } }),
             Does.Not.Match("(?i)no transaction was"));
+        Assert.That(Said(run => run with { Health = run.Health! with { Nodes = null } }),
+            Does.Not.Match("caught up|stayed offline"));
         Assert.That(Said(run => run with { Health = null, Periods = null }),
             Does.Not.Match("(?i)no node was left|none of this"));
         Assert.That(Said(run => run with { Health = null, Periods = null, Disruptions = null }),
@@ -96,7 +145,8 @@ public sealed class OutcomePropertyTests
 
     private static string[] Study(Choices draw) =>
     [
-        draw.Seeds(2), "upgrade-study: " + Map("strategies: [hcu, rolling]", "rollout: { waves: 1, over: 1m }",
+        draw.Seeds(2), "upgrade-study: " + Map("strategies: [hcu, rolling]",
+            "rollout: " + Map("waves: 1, over: 1m", "late: { of: { role: execution, count: 1 }, by: 1m }"),
             "change: " + Map(draw.One("chunks-affected", "0%", "2%", "50%")),
             "operators: " + Map(draw.One("swap-delay", "15s", "70s"))),
     ];

@@ -123,6 +123,99 @@ public sealed class MeasuredCauseTests
         Assert.That(tiny.LastResult!.Answer, Does.Match(@"met despite incorrect seals? .*0\.5"));
     }
 
+    [Test]
+    public void A_stall_of_all_clusters_is_one_stall_that_counts_them()
+    {
+        using Tiny tiny = Scenario("""
+            nodes: { consensus: 4, collection: 2, execution: 3, verification: 3, access: 1 }
+            pipeline: { clusters: 2, workload: { rate: 2 } }
+            faults: [ { crash: { role: collection }, during: 20s..90s } ]
+            duration: 130s
+            seeds: 1..2
+            """);
+        tiny.Run();
+
+        Assert.That(tiny.LastResult!.Answer, Does.Contain("2 clusters lost their quorum").And.Not.Contain("more than"));
+    }
+
+    [Test]
+    public void One_sets_refusals_hide_no_other_sets_wait()
+    {
+        using Tiny tiny = Scenario("""
+            nodes: { consensus: 4, collection: 1, execution: 2, verification: 3, access: 4 }
+            seeds: 1..2
+            duration: 220s
+            sets:
+              - { name: access-down, faults: [ { crash: { nodes: [access-001] }, during: 30s..140s } ] }
+              - { name: collector-down, faults: [ { crash: { role: collection }, during: 60s..68s } ] }
+            """);
+        tiny.Run();
+
+        Assert.That(tiny.LastResult!.Answer, Does.Match(@"access-down: .*p99 time to seal reached (1\d\d s|2\S* min)"));
+    }
+
+    [Test]
+    public void A_named_metric_is_printed_although_it_is_zero_by_construction()
+    {
+        using Tiny tiny = Scenario("""
+            nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }
+            seeds: 1..2
+            decides: [diverged-per-rejoin, diverged-per-node-upgrade]
+            upgrade-study:
+              strategies: [hcu]
+              verifiers: like-execution
+              rollout: { over: 1m }
+              restarts: { every: upgrade, for: 30s, of: { role: execution, count: 1 }, returns-with: new-image }
+            """);
+        tiny.Run();
+
+        Assert.That(tiny.PartsShown().Results!.Blocks.Select(block => block.Title), Has.Some.StartWith("Node upgrades"));
+    }
+
+    [Test]
+    public void A_threshold_has_its_metrics_values_and_nothing_on_a_latency_that_nobody_asked_for()
+    {
+        using Tiny tiny = Scenario("""
+            nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }
+            protocol:
+              governance:
+                - { at: 0s, freeze-period: 10 }
+                - { at: 5s, version-boundary: { height: 50, version: 0.43.0 } }
+            upgrade:
+              strategy: { name: hcu }
+              images: [ { name: v1, version: 0.42.0 }, { name: v2, version: 0.43.0 } ]
+              operators: { downtime: 10s, swap-delay: 10s }
+              releases: [ { at: 10s, image: v2 } ]
+            sweep: { upgrade.operators.swap-delay: [10s, 60s] }
+            limits: [ { metric: sealing-lost, max: 30s } ]
+            duration: 150s
+            seeds: 1..6
+            """);
+        tiny.Run();
+
+        Assert.That(tiny.LastResult!.Answer, Does.Match(@"Sealing downtime is [\d.]+ s at 10s and [\d.]+ s at 60s")
+            .And.Not.Match("latency|margin"));
+    }
+
+    [Test]
+    public void A_node_that_returns_without_a_key_is_said_to_have_caught_up()
+    {
+        using Tiny tiny = Scenario("""
+            nodes: { consensus: 7, collection: 1, execution: 2, verification: 3, access: 1 }
+            epoch: { views: 120, target-view-time: 800ms }
+            protocol: { staking-views: 10, dkg-phase-views: 20, safety-threshold: 10, extension-views: 50 }
+            faults: [ { crash: { nodes: [consensus-003] }, during: 5s..130s } ]
+            duration: 170s
+            seeds: 1..2
+            """);
+        string output = Wording.Flat(tiny.Run().Output);
+
+        Assert.That(output, Does.Match(@"Node consensus-003 was back at 130 s and caught up (in|within) \d+ s")
+            .And.Contain("after missing the DKG").And.Not.Contain("cannot start"));
+        Assert.That(Wording.Flat(tiny.AsTyped("explain").Output),
+            Does.Contain("consensus-003 has no beacon key for epoch").And.Contain("130 s consensus-003 is back"));
+    }
+
     private static Tiny Scenario(string keys) => new($"""
         format: 2
         scenarios:
