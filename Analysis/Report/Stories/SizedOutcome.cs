@@ -78,7 +78,9 @@ internal sealed record SizedOutcome(object Kind, double Size, string Clause)
 
     private static IEnumerable<SizedOutcome> Costs(Measurement run)
     {
-        if (LossText.HasLoss(run)) yield return new(nameof(Loss), run.Health!.Fates!.Failed, LossText.Amount([run]));
+        // Of equal counts, an Answer quotes the larger share.
+        if (LossText.HasLoss(run) && run.Health!.Fates is { } fates)
+            yield return new(nameof(Loss), fates.Failed + fates.FailedShare, LossText.Amount([run]));
         if (LossText.HasFailedScripts(run) && LossText.CountFailedScripts(run) is var scripts)
             yield return new(nameof(scripts), scripts.Value, $"{LossText.SayScripts(scripts)} failed");
         foreach (var same in (run.Health?.Nodes ?? []).GroupBy(fate => (fate.Kind, fate.Ending)))

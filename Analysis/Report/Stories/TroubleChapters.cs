@@ -86,7 +86,8 @@ internal sealed partial class TroubleChapters(
 
     /// <summary>The stalls that an Answer tells, and that no disruption of their stage does.</summary>
     private IEnumerable<Chapter> UntoldStalls() =>
-        from stall in RunStalls.Outages(run).Union(Answered).Except(Listed.Select(StallOf).OfType<RunStall>())
+        from stall in RunStalls.Outages(run).Except(Listed.Select(StallOf).OfType<RunStall>())
+            .Union(Answered.Except(Disruptions.Select(StallOf).OfType<RunStall>()))
         where stall is { Follows: null, Simulated.From: not null }
         let why = stall.IsPlanned ? ", as planned"
             : CauseText.Because(stall.Cause ?? new Blocker(StallCause.NotIdentified, 0, []))

@@ -29,7 +29,7 @@ internal sealed class UntabledFigures(RenderedStudy study)
         .. Check(Stall, "wrong count of stalled runs", IsCounted),
         .. Check($"by (?<amount>{Numeric})% in the worst run", "not the worst drift", IsWorstDrift),
         .. Check($"epoch ended (up to |at least )?{Amount} (late|early)", "not the epoch's end", IsEpochEnd),
-        .. Check($"(diverged|per upgrade) over {Amount}", "not the window", IsWindow),
+        .. Check($"((diverged|per upgrade) over|^Within) {Amount}", "not the window", IsWindow),
         .. Check(FateTime, "not the time of a fate", IsTimeOfFate),
         .. Check(CatchUp, "not the time to catch up", IsCatchUp),
         .. study.BlockCells.Where(cell => cell.InBlock!.Verdict.Says("limit") && !IsVerdictOfLimit(cell))

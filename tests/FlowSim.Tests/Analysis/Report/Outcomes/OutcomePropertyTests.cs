@@ -154,7 +154,7 @@ public sealed class OutcomePropertyTests
     private static string[] Compressed(Choices draw) =>
     [
         draw.Seeds(2), "upgrade-study: " + Map("strategies: [hcu]", "change: { chunks-affected: 0.01% }",
-            "rollout: " + Map("waves: 1", draw.One("over", "2h", "1d")), "time-compression: 240",
+            "rollout: " + Map("waves: 1", draw.One("over", "6h", "1d")), "time-compression: 240",
             "operators: " + Map(draw.One("swap-delay", "10m", "30m")), "verifiers: like-execution"),
         "pipeline: { workload: { rate: 0.5 } }",
     ];
