@@ -47,6 +47,9 @@ internal sealed record Health
     /// <summary>Null without clients.</summary>
     public TransactionFates? Fates { get; init; }
 
+    /// <summary>Null without a transaction that was sealed or still waits.</summary>
+    public LongestWaits? LongestWaits { get; init; }
+
     /// <summary>The two minutes with the largest share of refused, lost and late transactions; null without clients.
     /// </summary>
     public LossWindow? WorstLoss { get; init; }

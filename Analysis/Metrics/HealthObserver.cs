@@ -138,6 +138,7 @@ internal sealed class HealthObserver : IMeter
                 Load = meters.OfType<LoadObserver>().SingleOrDefault()?.Course(end, losses!.Taken),
                 Drops = losses?.Fates().Drops(),
                 Fates = clients is null ? null : Fates(losses!, clients.Transactions, periods),
+                LongestWaits = clients?.Harm.FindLongest(),
                 WorstLoss = clients?.Harm.FindWorst(end),
                 WorstScripts = scripts.FindWorst(end),
                 Crashes = [.. crashes.Of(run, hasStalls: kept.Length + repairs.Length > 0)],

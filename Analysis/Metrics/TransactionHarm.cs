@@ -13,8 +13,8 @@ internal sealed class TransactionHarm(TransactionAccount account)
     { IsOccasional = true, Label = "slow transactions", Needs = Requirement.Transactions };
 
     private readonly TimedShares harmed = new(), refused = new(), failed = new(), unfinished = new();
-    private long decided, unsealed, sealedLate, slow;
-    private bool isStillSlow;
+    private long decided, unsealed, sealedLate, slow, overdue;
+    private SimDuration longest;
 
     /// <summary>The longest time to seal in about the last 30 s in which any transaction was sealed.</summary>
     private (SimTime At, SimDuration Took)? slowestRecent;
@@ -59,13 +59,16 @@ internal sealed class TransactionHarm(TransactionAccount account)
         if (isHarmed) unsealed++;
         if (isHarmed && sealedAfter is not null) sealedLate++;
         if (isSlow) slow++;
-        isStillSlow |= isSlow && sealedAfter is null;
+        if (isSlow && sealedAfter is null) overdue++;
+        if ((isSlow || sealedAfter is not null) && took > longest) longest = took;
     }
 
     /// <summary>The share of all transactions that were refused; null without any.</summary>
     public double? RefusedShare(SimTime end) => refused.ShareIn(new SecondRange(0, SecondRange.SecondOf(end) + 1));
 
-    public Bounded CountSlow() => new(slow, isStillSlow ? Bound.AtLeast : Bound.None);
+    public Bounded CountSlow() => new(slow, overdue > 0 ? Bound.AtLeast : Bound.None);
+
+    public LongestWaits? FindLongest() => longest == SimDuration.Zero ? null : new(longest.TotalSeconds, overdue);
 
     /// <remarks>The end of a run must not hide a stall. So a transaction that still waits is also late if it is 30 s
     /// behind those that were sealed last.</remarks>

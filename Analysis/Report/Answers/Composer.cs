@@ -16,7 +16,8 @@ internal static class Composer
         return new AnswerParts(statement.Title,
             [.. statement.Diagnostics.Where(one => one.Severity is FindingSeverity.Error).Select(one => one.Line)],
             statement.Lines, HasResults(statement, result) ? results : null,
-            new OutcomeTable(outcomes.WithControl()).Table(), [.. assumptions], [.. NextSteps.Of(result, statement, outcomes)])
+            new OutcomeTable(outcomes.WithControl()).Table(), [.. assumptions],
+            [.. NextSteps.Of(result, statement, outcomes)])
         {
             Sets = results?.Sets ?? [],
             Bounds = [.. BoundLines.Of(result)],

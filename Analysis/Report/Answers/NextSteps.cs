@@ -30,7 +30,8 @@ internal static class NextSteps
             if (result is { Samples: [_], IsDisturbed: false, Control: null }
                 && result.Premises.Any(one => one.Label is "faults"))
                 yield return new("compare", "move the fault into a condition, to see the runs without it");
-            if (new OutcomeComparison(outcomes).DifferingMetric is { } metric)
+            string? differing = new OutcomeComparison(outcomes).DifferingMetric;
+            if ((differing ?? result.DifferingMetrics().FirstOrDefault()) is { } metric)
                 yield return new("verdict", $"write 'decides: [{metric}]' in the scenario");
         }
         else if (levels.Append(result).Select(Forecast).MaxBy(one => one?.Seeds ?? (one is null ? -1 : 0)) is { } open)

@@ -27,10 +27,6 @@ internal static class LossFindings
     public static Prose Say(FindingText text) =>
         text.InRuns($"{MetricFormatter.Capitalized(LossText.Clause(text.All.SelectMany(one => one.Runs)))},");
 
-    /// <summary>Whether the count of losses includes a finding.</summary>
-    public static bool Covers(Diagnostic finding, IEnumerable<Diagnostic> all) =>
-        finding.Code is DropFindings.Code && all.Any(one => one.Code is Code);
-
     private static Occurrence InSample(ScopedRuns sample)
     {
         TransactionFates[] fates = [.. sample.Runs.Where(LossText.HasLoss).Select(run => run.Health!.Fates!)];

@@ -41,7 +41,7 @@ internal static class SymptomFindings
         Measurement[] runs = [.. some.SelectMany(one => one.Runs)];
         int ended = runs.Count(run => run.Health?.Fallback is { Bound: Statistics.Bound.None });
         if (runs.Any(run => run.Health?.Fallback is null)) return "";
-        if (ended == 0) return ", and had not ended when the run did";
+        if (ended == 0) return ", and did not end";
         return ended == runs.Length ? ", and later ended" : $", and ended in {Count(ended, "run")}";
     }
 

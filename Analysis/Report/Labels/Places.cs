@@ -8,12 +8,13 @@ internal sealed class Places(ScenarioResult result, ReadoutNames names)
     /// <summary>For instance <c> with hcu under 'outage'</c>; empty if the result has no other place.</summary>
     public string Locate(IReadOnlyCollection<FindingScope> scopes) => string.Join(", and",
         GroupSets(scopes, everywhere: " under every condition").Select(sets =>
-            (result.Sets.Count == 1 || !sets.Any() ? "" : names.With([.. sets])) + sets.Key));
+            (result.Sets.Count == 1 ? "" : names.With([.. sets])) + sets.Key));
 
     /// <summary>The label of a line, such as <c>hcu and rolling</c>.</summary>
     public string Name(IReadOnlyCollection<FindingScope> scopes) => string.Join(", and ",
-        GroupSets(scopes, everywhere: "").Select(sets =>
-            ((sets.Count() == result.Sets.Count && sets.Key is not "" ? "" : names.Span([.. sets])) + sets.Key).Trim()));
+        from sets in GroupSets(scopes, everywhere: "")
+        let isOfAllSets = sets.Count() == result.Sets.Count && sets.Key is not ""
+        select ((isOfAllSets ? "" : names.Span([.. sets])) + sets.Key).Trim());
 
     /// <summary>The sets by the words for their conditions.</summary>
     private IEnumerable<IGrouping<string, string>> GroupSets(IEnumerable<FindingScope> scopes, string everywhere) =>

@@ -16,18 +16,26 @@ internal sealed class Absences(Outcomes outcomes)
         string?[] clauses =
         [
             .. DenyStalls(), .. outcomes.Escalations().Select(rule => rule.Absence), DenyDivergence(),
-            result.Samples.All(HasNoLoss) ? "no transaction was lost" : null,
+            result.Samples.All(sample => HasNoLoss(sample) && !sample.Runs.Any(HasOverdue))
+                ? "no transaction was lost"
+                : null,
         ];
         return clauses.OfType<string>();
     }
 
-    /// <summary>What to say of a set and condition without any harm.</summary>
-    public string Deny(FindingScope scope)
+    /// <summary>What to say of a set and condition that has no fact of its own.</summary>
+    /// <param name="gravest">What other sets had.</param>
+    /// <param name="sharesHarm">Whether it has the harms that all sets have.</param>
+    public string Deny(FindingScope scope, Fact gravest, bool sharesHarm)
     {
         ScopedRuns? sample = result.Samples.FirstOrDefault(other => other.Scope == scope);
         if (sample is null || !sample.Runs.All(Symptoms.AreStored)) return "no problem was recorded";
-        if (!HasNoStall(sample)) return "no halt";
-        return "no problem";
+        if (gravest.Finding?.Rule.Tally == Tally.DivergedRuns && Outcomes.FindArm(result, scope) is { } arm)
+            return Tally.DivergedRuns.MayHideEvents(arm) ? "it is unknown whether nodes diverge" : "no node diverged";
+        if (!sharesHarm) return HasNoStall(sample) ? "no problem" : "no halt";
+        return gravest.Finding?.Rule is { Absence: { } absence } rule && outcomes.IsSpared(sample, [rule])
+            ? absence
+            : "only what all have";
     }
 
     private string[] DenyStalls()
@@ -38,8 +46,11 @@ internal sealed class Absences(Outcomes outcomes)
         if (all.Any(stage => stage.Each.Any(stall => stall.IsOpen))) return [];
         if (all is [] || !result.Samples.All(sample => sample.Runs.All(StageStalls.CanShow))) return ["no run halted"];
         string[] ended = all.All(stage => stage.IsPlanned) ? [] : ["every stall ended"];
-        return all.Any(stage => stage.Stage is StalledStage.Finalization) ? ended : [.. ended, "finalization continued"];
+        bool stopsFinalization = all.Any(stage => stage.Stage is StalledStage.Finalization);
+        return stopsFinalization ? ended : [.. ended, "finalization continued"];
     }
+
+    private static bool HasOverdue(Measurement run) => run.Health?.LongestWaits?.Overdue > 0;
 
     private static bool HasNoStall(ScopedRuns sample) => !StageStalls.Find(sample).Any()
         && sample.Runs.All(run => StageStalls.CanShow(run) && !RunStalls.HasHalt(run));

@@ -28,8 +28,31 @@ internal sealed class ClientWaits(ScenarioResult result)
     public static TypicalTime? ReadUsual(ScopedRuns sample, MetricDefinition? latency) =>
         latency is null || sample.Runs.Any(HasStopped) ? null : TypicalTime.Read(sample, latency.Name);
 
-    /// <summary>The p99 of the worst run in its worst period, so that healthy time does not dilute it.</summary>
+    /// <summary>Whether the runs have the longest time to seal. Without clients, and in the records of earlier
+    /// releases, the p99 stands in for it.</summary>
+    public bool HasLongest { get; } =
+        result.Samples.Any(sample => sample.Runs.Any(run => run.Health?.LongestWaits is not null));
+
+    /// <summary>What <see cref="ReadTail"/> gives.</summary>
+    public string TailName => HasLongest ? "time to seal" : Tail!.Called;
+
+    /// <summary>The longest wait of the worst run.</summary>
     public Figure? ReadTail(ScopedRuns sample)
+    {
+        if (!HasLongest || kind is null) return ReadQuantile(sample);
+        LongestWaits[] each = [.. sample.Runs.Select(run => run.Health?.LongestWaits).OfType<LongestWaits>()];
+        return each is [] || sample.Runs.Any(HasStopped) ? null : Figure.Largest(each.Select(waits =>
+            ToFigure(new Bounded(waits.Seconds, waits.Overdue > 0 ? Bound.AtLeast : Bound.None))));
+    }
+
+    /// <summary>The most transactions of a run that took over 30 s to seal; null if that was not measured.</summary>
+    public static Figure? ReadSlow(ScopedRuns sample) =>
+        sample.Runs.Select(run => run.Find(TransactionHarm.Slow.Name)).MaxBy(count => count?.Value) is { } most
+            ? new Figure(most.Value, Notation.Count, most.Bound)
+            : null;
+
+    /// <summary>The p99 in the worst period, so that healthy time does not dilute it.</summary>
+    private Figure? ReadQuantile(ScopedRuns sample)
     {
         if (Tail is not { Name: var latency } || sample.Runs.Any(HasStopped)) return null;
         string[] metrics = [latency, .. RunPeriods.Parts.Select(period => PeriodMetrics.In(latency, period).Name)];
@@ -45,10 +68,9 @@ internal sealed class ClientWaits(ScenarioResult result)
     {
         if (Median is not { Name: var latency } || sample.Runs.Any(run => HasStopped(run) || !run.IsDisturbed))
             return null;
-        return (Read(Period.Before), Read(Period.After)) is ({ Median.Never: null } before, { Median.Never: null } after)
-            && (after.Exceeds(before) || before.Exceeds(after))
-                ? (before, after)
-                : null;
+        if (Read(Period.Before) is not { Median.Never: null } before) return null;
+        if (Read(Period.After) is not { Median.Never: null } after) return null;
+        return after.Exceeds(before) || before.Exceeds(after) ? (before, after) : null;
 
         TypicalTime? Read(Period period) => TypicalTime.Read(sample, PeriodMetrics.In(latency, period).Name);
     }

@@ -17,7 +17,7 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
     /// <summary>The control's harms, with the stalls of every stage.</summary>
     private Fact[] ControlHarms => field ??=
     [
-        .. harms.List().Where(fact => fact.Scope == control.Scope && fact.Finding is not null),
+        .. harms.List().Where(fact => fact.Scope == control.Scope && fact.Rank is not OutcomeRank.Stall),
         .. StageStalls.Find(control).Select(harms.Describe),
     ];
 
@@ -29,7 +29,7 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
         // A long stall that both have must not hide a shorter one that only the set has.
         Fact[] effects = ListHarms(areShared: false), shared = ListHarms(areShared: true);
         MeasureFacts measures = new(outcomes.Result, effects);
-        Fact[] values = [.. measures.ListMeasures()], steps = [.. measures.ListAchievements()];
+        Fact[] values = [.. measures.ListMeasures()], steps = [.. measures.ListSteps()];
         Fact[] changes = [.. values.Concat(steps).Where(fact => HasChanged(fact, [.. values, .. steps]))];
         Fact[] kept = [.. steps.Except(changes).Where(step => step.Scope == set.Scope && step.Size is null)];
         Fact[] fates = [.. FateFacts.List(outcomes.Result).Where(fate => fate.Scope == set.Scope)];

@@ -48,6 +48,9 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], Prose
     /// <summary>Whether it is about nodes that the file singles out, and so is told even beside a fatal harm.</summary>
     public bool IsAsked { get; init; }
 
+    /// <summary>Whether it is a step of the plan, such as the activation.</summary>
+    public bool IsStep { get; init; }
+
     /// <summary>Whether it is a fork, a halt or a divergence, beside which lesser facts hardly matter.</summary>
     public bool IsFatal => Rank <= OutcomeRank.Divergence && Finding?.Rule.Concern is not Concern.Exposure;
 
@@ -55,9 +58,10 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], Prose
     public string Likeness => string.Join('|', Topic, Label, Grade, Runs, Cause, Sequel);
 
     /// <summary>Gives facts their grades: each is within a factor of the largest of its grade.</summary>
-    public static IEnumerable<Fact> Graded(IEnumerable<Fact> facts, double factor) => Outcomes
+    /// <param name="slack">A further difference that chance alone may cause, in the unit of the sizes.</param>
+    public static IEnumerable<Fact> Graded(IEnumerable<Fact> facts, double factor, double slack = 0) => Outcomes
         .Grouped(facts.OrderByDescending(fact => fact.Size?.Value), (top, fact) =>
-            top.Size?.Value > factor * fact.Size?.Value || top.Size?.Bound != fact.Size?.Bound)
+            top.Size?.Value > factor * fact.Size?.Value + slack || top.Size?.Bound != fact.Size?.Bound)
         .SelectMany((alike, grade) => alike.Select(fact => fact with { Grade = grade }));
 
     /// <summary>The size of the worst run among alike facts.</summary>

@@ -25,17 +25,29 @@ internal sealed class HarmFacts(Outcomes outcomes)
         rank is OutcomeRank.Losses ? LossFactor : HarmFindings.SizeFactor;
 
     /// <summary>The gravest first.</summary>
-    public IEnumerable<Fact> List() => outcomes.Told.SelectMany(ListFacts).Concat(ListUnsealedByHalts())
+    public IEnumerable<Fact> List() => outcomes.Told.SelectMany(ListFacts).Concat(ListUnsealed())
         .Concat(Fact.Graded(result.Samples.SelectMany(ListStalls), HarmFindings.SizeFactor))
         .OrderBy(fact => fact.Rank);
 
-    /// <summary>A halt explains why transactions stay unsealed, but does not say how many.</summary>
-    private IEnumerable<Fact> ListUnsealedByHalts() =>
-        from finding in outcomes.All
-        where finding is { CountsRuns: true, Rule.Symptom: SymptomKind.UnsealedTransactions } && !result.AsksVerdict
-        let halted = finding.Occurrences.Where(found => found.IsExplained && found.Runs.Any(RunStalls.HasHalt))
-        from fact in ListFacts(finding with { Occurrences = [.. halted] })
-        select fact with { Runs = "", Cause = "" };
+    /// <summary>A halt or an overload explains why transactions stay unsealed, but does not say how many.</summary>
+    private IEnumerable<Fact> ListUnsealed() => Fact.Graded(
+        from sample in result.Samples
+        let runs = sample.Runs.Where(run => run.Health?.LongestWaits?.Overdue > 0).ToArray()
+        where runs is not [] && !result.AsksVerdict && !outcomes.Told.Any(finding =>
+            finding.Rule.Symptom is SymptomKind.UnsealedTransactions
+            && finding.Occurrences.Any(found => result.AsSampled(found.Scope) == sample.Scope))
+        let counts = runs.Select(run => new Figure(run.Health!.LongestWaits!.Value.Overdue, Notation.Count))
+        let count = new RunCount(runs.Length, sample.Runs.Count, null)
+        select new Fact(sample.Scope, "transactions stayed unsealed",
+            alike => Say($"{Fact.Largest(alike)} transactions stayed unsealed"))
+        {
+            Rank = OutcomeRank.Losses,
+            Size = Figure.Largest(counts),
+            Count = count,
+            Runs = NameRuns(count, countsAll: false),
+            Metric = TransactionHarm.Slow.Name,
+        },
+        LossFactor);
 
     private IEnumerable<Fact> ListFacts(Diagnostic finding) => Fact.Graded(
         finding.Occurrences.GroupBy(found => result.AsSampled(found.Scope))
@@ -55,8 +67,9 @@ internal sealed class HarmFacts(Outcomes outcomes)
             Label = MarkIfLate(ProblemLabels.Name(finding, own)),
             Size = own.Select(found => rule.Size?.Read(found) ?? found.Size).MaxBy(size => size?.Value),
             Count = count,
-            // The size of the worst run already speaks of all runs.
-            Runs = NameRuns(count, countsAll: rule.Rank < OutcomeRank.Degraded),
+            // A verdict, or an outcome that stops the plan, needs its evidence. Otherwise no count means all runs.
+            Runs = NameRuns(count, countsAll: rule.Rank <= OutcomeRank.FailedPlan || (result.AsksVerdict
+                && finding.Code is not LossFindings.Code)),
             Cause = rule.Reason?.Invoke(own) ?? AffectedRuns.Because(rule, own) ?? "",
             Sequel = (hasDetail ? $" ({own[0].Detail})" : "") + rule.Ending?.Invoke(own),
             Metric = result.Divergence is null ? null : rule.Tally?.Metric,
@@ -105,7 +118,7 @@ internal sealed class HarmFacts(Outcomes outcomes)
 
     public Fact Describe(StageStalls stalls)
     {
-        string label = $"{Strings.NameOf(stalls.Stage)} {(stalls.IsPlanned ? "paused as planned" : "stalled")}";
+        string label = $"{Strings.NameOf(stalls.Stage)} {(stalls.IsPlanned ? "paused" : "stalled")}";
         return new(stalls.Sample.Scope, Stalled, alike => Say($"{label} for {Fact.Largest(alike)}"))
         {
             Rank = OutcomeRank.Stall,
@@ -115,11 +128,11 @@ internal sealed class HarmFacts(Outcomes outcomes)
             Count = stalls.Count,
             Runs = NameRuns(stalls.Count, countsAll: result.AsksVerdict),
             Cause = stalls.IsPlanned ? "" : CauseText.InGeneral(stalls.Longest) ?? "",
-            Sequel = stalls.Longest.IsOpen ? ", and had not resumed at the end" : "",
+            Sequel = stalls.IsPlanned ? ", as planned" : stalls.Longest.IsOpen ? ", and did not resume" : "",
             Metric = stalls.Stage switch
             {
-                StalledStage.Finalization => "longest-finality-gap",
-                StalledStage.Collection => "tx-seal-p99",
+                StalledStage.Finalization => FinalizedChain.LongestGap.Name,
+                _ when stalls.Longest.Run[TransactionHarm.Slow.Name] > 0 => TransactionHarm.Slow.Name,
                 _ => PipelineMetrics.SealingLagMax.Name,
             },
         };

@@ -12,11 +12,16 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
     /// <summary>Any restart loses a few views.</summary>
     private const double LeastLostViews = 0.03;
 
-    /// <summary>Views that fail are few, so their share varies much by chance.</summary>
-    private const double LostViewsFactor = 1.5;
+    /// <summary>Failed views and slow transactions are few, so their numbers vary much by chance.</summary>
+    private const double CountFactor = 1.5;
+
+    /// <summary>The seconds that one unlucky view adds to a run's longest wait.</summary>
+    private const double OneTimeout = 2;
 
     /// <summary>An epoch that ends within so many seconds of its target is on time.</summary>
     private const double OnTime = 5;
+
+    public const string Timeouts = "local-timeouts";
 
     private readonly ClientWaits waits = new(result);
     private readonly Milestones milestones = new(result);
@@ -24,20 +29,22 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
     /// <summary>In the order in which an Answer would open with them.</summary>
     public IEnumerable<Fact> ListMeasures() =>
     [
-        .. ListScheduleRecoveries().Where(fact => !fact.IsMinor), .. ListWaits(), .. ListLostViews(),
-        .. ListScheduleRecoveries().Where(fact => fact.IsMinor),
+        .. ListScheduleRecoveries(), .. ListWaits(), .. ListLostViews(), .. ListTimeouts(),
         .. TypicalTime.ToFacts(milestones.BurstRecoveries.Where(time => time.Median.Value > 0),
             "the backlog of the burst", " lasted longest", time => Say($"the backlog outlasted the burst by {time}")),
     ];
 
-    public IEnumerable<Fact> ListAchievements() =>
-    [
-        .. TypicalTime.ToFacts(milestones.Activations, "the upgrade activated", " latest",
-            time => Say($"the upgrade activated at {time}")),
-        .. TypicalTime.ToFacts(milestones.RolloutLengths, "the rollout", " took longest",
-            time => Say($"the rollout took {time}")),
-        .. ListSwitchovers(),
-    ];
+    public IEnumerable<Fact> ListSteps()
+    {
+        Fact[] activations = TypicalTime.ToFacts(milestones.Activations, "the upgrade activated", " latest",
+            time => Say($"the upgrade activated at {time}"));
+        Fact[] rollouts = TypicalTime.ToFacts(milestones.RolloutLengths, "the rollout", " took longest",
+            time => Say($"the rollout took {time}"));
+
+        // The rollouts of different plans always differ a little.
+        bool isMinor = Differ(rollouts) && rollouts[0].Size!.Value < 2 * rollouts[^1].Size!.Value;
+        return [.. activations, .. rollouts.Select(fact => fact with { IsMinor = isMinor }), .. ListSwitchovers()];
+    }
 
     /// <summary>With clients, their wait matters more than the schedule.</summary>
     private IEnumerable<Fact> ListScheduleRecoveries() => TypicalTime.ToFacts(milestones.ScheduleRecoveries,
@@ -61,7 +68,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         if (Differ(usual) && !HasStalls) return [.. usual, .. finality, .. result.IsDisturbed ? tails : []];
         if (!isTailShared) return [.. tails is [] && !HasStalls ? usual : tails, .. finality];
         if (Differ(usual) || usual is []) return tails;
-        return [.. finality, .. tails.Select(tail =>
+        return [.. finality, .. ListSlow(), .. tails.Select(tail =>
             tail with { Say = alike => Say($"{tail.Say(alike)} (median: {Fact.Typical(usual)})") })];
     }
 
@@ -80,10 +87,28 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         from sample in result.Samples
         let size = waits.ReadTail(sample)
         where size is not null
-        let topic = waits.Tail!.Called
+        let topic = waits.TailName
         select new Fact(sample.Scope, topic, alike => Say($"{topic} reached {Fact.Peak(alike)}"))
-        { Most = " was longest", Size = size, Metric = waits.Tail.Name },
-        HarmFindings.SizeFactor)];
+        { Most = " was longest", Size = size, Metric = NameMetric(size) },
+        HarmFindings.SizeFactor, slack: waits.HasLongest ? OneTimeout : 0)];
+
+    private string NameMetric(Figure tail) => waits.HasLongest && tail.Value > TransactionTimes.Horizon.TotalSeconds
+        ? TransactionHarm.Slow.Name
+        : waits.Tail!.Name;
+
+    /// <summary>Of two sets whose longest waits are alike, one may still keep more clients waiting.</summary>
+    private Fact[] ListSlow()
+    {
+        Fact[] slow = [.. Fact.Graded(
+            from sample in result.Samples
+            let count = ClientWaits.ReadSlow(sample)
+            where count is not null
+            select new Fact(sample.Scope, "transactions were slow",
+                alike => Say($"{Fact.Largest(alike)} transactions took over 30 s to seal"))
+            { Size = count, Metric = TransactionHarm.Slow.Name },
+            CountFactor, slack: TransactionHarm.Slow.Criterion.Margin.Width)];
+        return Differ(slow) ? slow : [];
+    }
 
     private IEnumerable<Fact> ListLastingChanges(string called)
     {
@@ -96,17 +121,31 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
 
     private IEnumerable<Fact> ListLostViews() => Fact.Graded(
         from sample in result.Samples
-        let share = ReadLostViews(sample)
+        let share = ReadShareOfViews(sample, FinalizedChain.LostViews.Name)
         where share?.Value >= LeastLostViews
         select new Fact(sample.Scope, "views failed", alike => Say($"{Fact.Typical(alike)} of views failed"))
         { Size = share, Metric = FinalizedChain.LostViews.Name },
-        LostViewsFactor);
+        CountFactor);
 
-    /// <summary>The median share of views without a finalized block. Compression makes restarts more frequent, and a
+    /// <summary>A node's timeout need not fail its view, but shows how little slack is left.</summary>
+    private Fact[] ListTimeouts()
+    {
+        Fact[] timeouts = [.. Fact.Graded(
+            from sample in result.Samples
+            let share = ReadShareOfViews(sample, Timeouts)
+            where share is not null
+            select new Fact(sample.Scope, "nodes timed out",
+                alike => Say($"nodes timed out in {Fact.Typical(alike)} of views"))
+            { Size = share, Metric = Timeouts, IsMinor = true },
+            factor: 2, slack: LeastLostViews)];
+        return Differ(timeouts) ? timeouts : [];
+    }
+
+    /// <summary>The median of a metric per 1000 views, as a share. Compression makes restarts more frequent, and a
     /// halt leaves only the time before.</summary>
-    public static Figure? ReadLostViews(ScopedRuns sample) =>
+    public static Figure? ReadShareOfViews(ScopedRuns sample, string metric) =>
         !sample.Runs.Any(run => run.Clock is not null || ClientWaits.HasStopped(run))
-        && TypicalTime.Read(sample, FinalizedChain.LostViews.Name) is { Median: var perThousand }
+        && TypicalTime.Read(sample, metric) is { Median: var perThousand }
             ? new Figure(perThousand.Value / 1000, Notation.WholePercent, perThousand.Bound)
             : null;
 
@@ -117,7 +156,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         {
             int[] counts = [.. sample.Runs.Select(Milestones.CountSwitchovers).Where(count => count > 0)];
             if (counts is []) continue;
-            string label = counts.Min() > 1 ? Say($"the next {counts.Min()} epochs started").Text : "the next epoch started";
+            string label = $"the next {(counts.Min() > 1 ? Strings.Count(counts.Min(), "epoch") : "epoch")} started";
             double error = Array.Find(ends, end => end.Sample == sample)?.Median.Value ?? 0;
 
             // The finding on the schedule has the size of a larger error.
@@ -126,7 +165,8 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             yield return new Fact(sample.Scope, "the next epoch started", _ => label)
             {
                 Label = label,
-                Runs = counts.Length < sample.Runs.Count ? Say($" in {counts.Length} of {sample.Runs.Count} runs").Text : "",
+                Runs = counts.Length == sample.Runs.Count ? ""
+                    : Say($" in {counts.Length} of {sample.Runs.Count} runs").Text,
                 Sequel = isTold ? $" {Figure.Duration(Math.Abs(error))} {(error > 0 ? "late" : "early")}" : "",
             };
         }

@@ -4,17 +4,14 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.MetricFormatter;
+using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
 /// <summary>The fixed rows of "What happened": stalls, clients' transactions, views and the plan's steps.</summary>
 internal sealed class MeasureRows(ScenarioResult result)
 {
-    public const string ShortNote = "Stalls and counts of transactions are those of the worst run.";
-
-    public const string Note = "Stalls, counts and longest times are those of the worst run; the rest are medians.";
-
-    private const string Unmeasured = "-";
+    private const string Unmeasured = "-", Slow = "Slow transactions";
 
     private readonly ILookup<(StalledStage, bool IsPlanned), StageStalls> stalls =
         result.Samples.SelectMany(StageStalls.Find).ToLookup(stage => (stage.Stage, stage.IsPlanned));
@@ -27,7 +24,19 @@ internal sealed class MeasureRows(ScenarioResult result)
         bool keepsEmpty = !result.AsksVerdict && result.Samples.Count <= OutcomeTable.MostColumns;
         OutcomeRow[] harms = [.. ListStalls(), .. ListTransactions()];
         if (result.AsksVerdict) return harms.Where(row => row.Cells.Count > 0);
-        return harms.Where(row => keepsEmpty || row.Cells.Count > 0).Concat(ListTimes().Where(row => row.Cells.Count > 0));
+        return harms.Where(row => keepsEmpty || row.Cells.Count > 0)
+            .Concat(ListTimes().Where(row => row.Cells.Count > 0));
+    }
+
+    /// <summary>Says what the rows give; null if there are none.</summary>
+    public string? Explain()
+    {
+        OutcomeRow[] rows = [.. List()];
+        string slow = rows.Any(row => row.Label is Slow) ? "Slow means over 30 s to seal. " : "";
+        if (rows is []) return null;
+        if (result.Seeds == 1) return $"{slow}Stalls count from 10 s.";
+        return $"{slow}Stalls count from 10 s. " + (result.AsksVerdict ? "Values are those of the worst run."
+            : "Counts and extremes are those of the worst run, and the rest are medians.");
     }
 
     private IEnumerable<OutcomeRow> ListStalls()
@@ -44,12 +53,19 @@ internal sealed class MeasureRows(ScenarioResult result)
 
     private OutcomeRow MakeRow(string label, IEnumerable<StageStalls> each) => new(label,
         each.ToDictionary(stage => stage.Sample.Scope, stage => OutcomeCell.Of(stage.Size, stage.Longest.Run.Key,
-            stage.Count.Share < 1 ? FormattableString.Invariant($" ({stage.Count.Runs} of {stage.Count.OfRuns})") : "")),
+            stage.Count.Share < 1 ? Invariant($" ({stage.Count.Runs} of {stage.Count.OfRuns})") : "")),
         scope => HoldsInAll(scope, StageStalls.CanShow) ? SymptomText.None : OutcomeRows.Unknown);
 
     private IEnumerable<OutcomeRow> ListTransactions()
     {
         if (!Runs.Any(run => run.Health?.Fates is { Submitted: > 0 })) yield break;
+        if (Runs.Any(run => run[TransactionHarm.Slow.Name] is not null))
+        {
+            yield return CountRow(Slow, run => run[TransactionHarm.Slow.Name]);
+            yield return CountRow("still unsealed at the end", run => run.Health!.LongestWaits?.Overdue ?? 0)
+                with { IsPart = true };
+        }
+
         yield return CountRow("Refused transactions", run => run.Health!.Fates!.Refused);
         yield return CountRow("Lost transactions", run => run.Health!.Fates!.Lost);
     }
@@ -70,17 +86,19 @@ internal sealed class MeasureRows(ScenarioResult result)
     private IEnumerable<OutcomeRow> ListTimes()
     {
         (ClientWaits waits, Milestones plan) = (new(result), new(result));
-        if (waits is { Median: { } median, Tail: { } tail })
+        if (waits is { Median: { } median })
         {
-            yield return MakeRow(Capitalized(median.Called), sample => ClientWaits.ReadUsual(sample, median)?.Median);
+            yield return MakeRow(median);
             yield return MakeRow("after the disturbance", sample => waits.ReadLastingChange(sample)?.After.Median)
                 with { IsPart = true };
-            yield return MakeRow($"Longest {tail.Called}", waits.ReadTail);
+            yield return MakeRow($"{(waits.HasLongest ? "Longest" : "Highest")} {waits.TailName}", waits.ReadTail);
         }
 
         if (waits.Finality is { } finality)
-            yield return MakeRow(Capitalized(finality.Called), sample => ClientWaits.ReadUsual(sample, finality)?.Median);
-        yield return MakeRow("Lost views", MeasureFacts.ReadLostViews);
+            yield return MakeRow(finality);
+        yield return MakeRow("Lost views",
+            sample => MeasureFacts.ReadShareOfViews(sample, FinalizedChain.LostViews.Name));
+        yield return MakeRow("Local timeouts", sample => MeasureFacts.ReadShareOfViews(sample, MeasureFacts.Timeouts));
         yield return MakeRow("Largest sealing lag, in blocks", ReadLag);
         yield return MakeRow("Longest time to catch up", FateFacts.ReadCatchUp);
         yield return MakeRow("Length of the rollout", plan.RolloutLengths);
@@ -96,6 +114,9 @@ internal sealed class MeasureRows(ScenarioResult result)
             .MaxBy(lag => lag?.Value) is { } worst
             ? new Figure(worst.Value, Notation.Count, worst.Bound)
             : null;
+
+    private OutcomeRow MakeRow(MetricDefinition latency) =>
+        MakeRow(Capitalized(latency.Called), sample => ClientWaits.ReadUsual(sample, latency)?.Median);
 
     private OutcomeRow MakeRow(string label, IEnumerable<TypicalTime> times) =>
         MakeRow(label, sample => times.FirstOrDefault(time => time.Sample == sample)?.Median);

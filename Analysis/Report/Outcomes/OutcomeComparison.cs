@@ -53,9 +53,15 @@ internal sealed class OutcomeComparison
         Fact[] harms = [.. new HarmFacts(outcomes).List()];
         MeasureFacts measures = new(outcomes.Result, harms);
 
-        // That only some plans have a rollout or an activation is the file's own input.
-        IEnumerable<Fact> achievements = measures.ListAchievements().GroupBy(fact => fact.Topic)
-            .Where(same => harms is [] || same.Count() == outcomes.Scopes.Length).SelectMany(same => same);
-        return [.. harms, .. FateFacts.List(outcomes.Result), .. measures.ListMeasures(), .. achievements];
+        // That only some plans have a rollout or an activation is the file's own input, unless another plan failed.
+        bool tellsAll = harms is [] || harms.Any(harm => harm.Rank is OutcomeRank.FailedPlan);
+        IEnumerable<Fact> steps = measures.ListSteps().GroupBy(fact => fact.Topic)
+            .Where(same => tellsAll || same.Count() == outcomes.Scopes.Length).SelectMany(same => same);
+        Fact[] all =
+        [
+            .. harms, .. measures.ListMeasures(), .. FateFacts.List(outcomes.Result),
+            .. steps.Select(step => step with { IsStep = true }),
+        ];
+        return [.. all.OrderBy(fact => fact is { IsMinor: true, IsStep: false })];
     }
 }

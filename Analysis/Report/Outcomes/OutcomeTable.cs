@@ -121,10 +121,9 @@ internal sealed class OutcomeTable(Outcomes outcomes)
 
     private IEnumerable<string> Notes()
     {
-        if (result.Seeds > 1 && !result.AsksVerdict) yield return MeasureRows.Note;
-        else if (result.Seeds > 1 && new MeasureRows(result).List().Any()) yield return MeasureRows.ShortNote;
         if (result.Control is { Without: [_, _, ..] lacking })
             yield return $"The control has the same seeds, {ControlText.Without(lacking)}.";
+        if (new MeasureRows(result).Explain() is { } values) yield return values;
         if (Unaffected() is { } others) yield return others;
         if (!AreStored) yield return $"The signs of some problems are {SymptomText.NotStored} in these runs.";
         if (rows.Any(row => row.IsLowerBound))

@@ -5,9 +5,8 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>Tells what differs: an opening on the gravest difference, and then a line for each set and condition.
 /// </summary>
-/// <param name="deny">Words the absence of any harm; null to give only those a line that have something to tell.
-/// </param>
-internal sealed class SetLines(OutcomeComparison comparison, Places places, Func<FindingScope, string>? deny)
+/// <param name="absences">Null to give a line only to the sets that have something to tell.</param>
+internal sealed class SetLines(OutcomeComparison comparison, Places places, Absences? absences)
 {
     /// <summary>The cause that each label had last. It is not said again.</summary>
     private readonly Dictionary<string, string> causes = [];
@@ -43,9 +42,11 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Func
             || leading.DistinctBy(fact => (fact.Say([fact]), fact.Runs, fact.Cause, fact.Sequel)).Count() == 1;
         Prose opening = isComplete ? Tell(leading, Locate(leading)) : Open(leading);
         ILookup<FindingScope, Fact> facts = comparison.Differing.GroupBy(fact => fact.Topic).SelectMany(same => same)
-            .GroupBy(fact => fact.Scope).SelectMany(KeepMain).Except(isComplete ? leading : [])
+            .GroupBy(fact => fact.Scope).SelectMany(KeepMain)
+            .Where(fact => !isComplete || fact.Topic != leading[0].Topic)
             .ToLookup(fact => fact.Scope);
-        List<FindingScope>[] all = [.. Group(facts).Where(line => facts.Contains(line[0]) || Denial(line[0]) is not null)];
+        List<FindingScope>[] all =
+            [.. Group(facts).Where(line => facts.Contains(line[0]) || Denial(line[0]) is not null)];
         List<FindingScope>[] told = [.. all.Intersect(Choose(all, facts))];
         List<Prose> lines = [Capitalized(opening) + ".", .. told.Select(line => WriteLine(line, facts))];
         if (all.Except(told).Sum(line => line.Count) is > 0 and var others)
@@ -53,14 +54,18 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Func
         return Prose.Join($"\n{AnswerLines.Indent}", lines);
     }
 
-    /// <summary>A line is short, and the table has the rest: it has the harms that are graver than a stall, and two more
-    /// facts. After a halt or a divergence, only the unsealed transactions still matter.</summary>
+    /// <summary>A line is short, and the table has the rest. It has the harms that are graver than a stall, two more
+    /// facts with one cause of a stall, the nodes' fates and the plan's steps. After a halt or a divergence, only
+    /// losses and fates still matter.</summary>
     private static IEnumerable<Fact> KeepMain(IEnumerable<Fact> own)
     {
-        ILookup<bool, Fact> isGrave = own.ToLookup(fact => fact.Rank < OutcomeRank.Stall);
-        return isGrave[true].Concat(isGrave[true].Any(fact => fact.IsFatal)
-            ? isGrave[false].Where(fact => fact.Rank is OutcomeRank.Losses).Take(1)
-            : isGrave[false].Take(2));
+        Fact[] grave = [.. own.Where(fact => fact.Rank < OutcomeRank.Stall)], rest = [.. own.Except(grave)];
+        if (grave.Any(fact => fact.IsFatal))
+            return [.. grave, .. rest.Where(fact => fact.Rank is OutcomeRank.Losses).Take(1),
+                .. rest.Where(fact => fact.IsAsked)];
+        Fact? explained = Array.Find(rest, fact => fact is { Rank: OutcomeRank.Stall, Cause: not "" });
+        return [.. grave, .. rest.Where((fact, i) => i < 2 || fact.IsStep || fact.IsAsked)
+            .Select(fact => fact.Rank is OutcomeRank.Stall && fact != explained ? fact with { Cause = "" } : fact)];
     }
 
     private string Locate(IEnumerable<Fact> facts) => places.Locate([.. facts.Select(fact => fact.Scope)]);
@@ -90,7 +95,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Func
         IEnumerable<FindingScope> byCondition = bySet.GroupBy(scope => scope.Condition).SelectMany(same => same);
 
         // Without the healthy sets between them, any alike sets are neighbours.
-        if (deny is null) return [.. bySet.GroupBy(Describe, (_, same) => same.ToList())];
+        if (absences is null) return [.. bySet.GroupBy(Describe, (_, same) => same.ToList())];
         return new[] { bySet, byCondition }
             .Select(order => Outcomes.Grouped(order, (first, next) => Describe(first) != Describe(next)))
             .MinBy(lines => lines.Count)!;
@@ -102,11 +107,15 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Func
     private IEnumerable<List<FindingScope>> Choose(List<FindingScope>[] lines, ILookup<FindingScope, Fact> facts)
     {
         if (lines.Length <= MostLines + 1) return lines;
-        List<FindingScope>[] byGravity = [.. lines.OrderBy(line => facts[line[0]].Select(fact =>
-            (fact.Rank is null, fact.Rank, -fact.Count?.Share, fact.Grade)).DefaultIfEmpty((true, null, 0, int.MaxValue)).First())];
-        IEnumerable<List<FindingScope>> ofEachHarm = byGravity
-            .SelectMany(line => facts[line[0]].Where(fact => fact.Rank <= OutcomeRank.Halt), (line, fact) => (line, fact))
-            .DistinctBy(pair => pair.fact.Topic).Select(pair => pair.line);
+        List<FindingScope>[] byGravity = [.. lines.OrderBy(line => facts[line[0]].FirstOrDefault() is { } first
+            ? (first.Rank is null, first.Rank, -first.Count?.Share, first.Grade)
+            : (true, null, 0, int.MaxValue))];
+        IEnumerable<List<FindingScope>> ofEachHarm =
+            from line in byGravity
+            from fact in facts[line[0]]
+            where fact.Rank <= OutcomeRank.Halt
+            group line by fact.Topic into same
+            select same.First();
         IEnumerable<List<FindingScope>> ofFavoured = Favoured.Take(Strings.MostNamedSets)
             .SelectMany(set => byGravity.Where(line => line.Any(scope => scope.Set == set)).Take(1));
         return [.. byGravity.Take(MostLines), .. ofEachHarm, .. ofFavoured];
@@ -123,10 +132,9 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Func
     /// <summary>Null unless other sets had a harm, and there is nothing to tell of this one.</summary>
     private string? Denial(FindingScope scope)
     {
-        if (deny is null || comparison.Leading[0].Rank is null) return null;
+        if (absences is null || comparison.Leading[0].Rank is null) return null;
         if (comparison.Differing.Any(fact => fact.Scope == scope)) return null;
-        bool sharesHarm = comparison.Common.Any(alike => alike[0].Rank is not null);
-        return sharesHarm ? "nothing more" : deny(scope);
+        return absences.Deny(scope, comparison.Leading[0], comparison.Common.Any(alike => alike[0].Rank is not null));
     }
 
     private string NameCause(Fact fact)

@@ -11,7 +11,7 @@ namespace FlowSim.Analysis.Report;
 internal sealed record TypicalTime(ScopedRuns Sample, string Metric, Figure Median, Dictionary<ulong, double> BySeed)
 {
     /// <summary>With few seeds, chance sets the ranges of closer times apart.</summary>
-    private const double LeastFactor = 1.1;
+    private const double LeastChange = 0.1;
 
     /// <summary>About the equivalence margin of a latency, as a share.</summary>
     private const double LeastPairedChange = 0.02;
@@ -25,7 +25,7 @@ internal sealed record TypicalTime(ScopedRuns Sample, string Metric, Figure Medi
         if (2 * values.Count < sample.Runs.DistinctBy(run => run.Key.Seed).Count()) return null;
         Estimate median = EndlessQuantiles.Marked(Statistics.Median.Of([.. values.Values], "s"), sample.Runs, metric)!;
         double size = Math.Abs(median.Value);
-        Notation notation = size < 9.99 ? Notation.WithDecimals(size < 3 ? 2 : 1, " s") : Notation.ForDuration(size);
+        Notation notation = size < 9.95 ? Notation.WithDecimals(size < 5 ? 2 : 1, " s") : Notation.ForDuration(size);
         return new(sample, metric, new Figure(median.Value, notation, median.Bound) { Never = median.Never },
             values.ToDictionary(one => one.Key, one => one.Value.Value));
     }
@@ -35,12 +35,13 @@ internal sealed record TypicalTime(ScopedRuns Sample, string Metric, Figure Medi
     public bool Exceeds(TypicalTime other)
     {
         if (Median.Value <= other.Median.Value || Median.Words.Equals(other.Median.Words)) return false;
-        double least = Math.Abs(other.Median.Value);
-        if (Median.Value - other.Median.Value > (LeastFactor - 1) * least && BySeed.Values.Min() > other.BySeed.Values.Max())
-            return true;
+        double size = Math.Abs(other.Median.Value);
+        bool isFar = Median.Value - other.Median.Value > LeastChange * size;
+        if (isFar && BySeed.Values.Min() > other.BySeed.Values.Max()) return true;
         double[] changes =
             [.. BySeed.Keys.Intersect(other.BySeed.Keys).Select(seed => BySeed[seed] - other.BySeed[seed])];
-        return Statistics.Median.Of(changes, "s") is { HasInterval: true, Low: var low } && low > LeastPairedChange * least;
+        return Statistics.Median.Of(changes, "s") is { HasInterval: true, Low: var least }
+            && least > LeastPairedChange * size;
     }
 
     /// <summary>A fact for each time. Those that are not clearly apart share a grade, but a bound joins no exact value.

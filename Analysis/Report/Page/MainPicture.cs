@@ -40,7 +40,8 @@ internal static class MainPicture
         if (outcomes.Told is [{ Rule.Rank: OutcomeRank.Halt }, ..]) return null;
         bool isHarmless = !new HarmFacts(outcomes).List().Any();
         if (isHarmless && result is { Sets.Count: > 1, Divergence: null }) return null;
-        return result.IsDisturbed && new ClientWaits(result).Tail is { } tail ? ChangeChart.Of(result, tail.Name) : null;
+        if (!result.IsDisturbed || new ClientWaits(result).Tail is not { } tail) return null;
+        return ChangeChart.Of(result, tail.Name);
     }
 
     /// <summary>One set has nothing to compare its latency with, so its stages say more than its value.</summary>

@@ -20,7 +20,7 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
         OutcomeComparison comparison = new(outcomes);
         Absences absences = new(outcomes);
         Places places = new(result, names);
-        SetLines lines = new(comparison, places, absences.Deny);
+        SetLines lines = new(comparison, places, absences);
         bool isOpen = comparison.Scopes.Length > 1 && !result.Unchanged.NoSetDiffers;
         IEnumerable<Prose?> told = result.Control is not null ? new ControlLines(outcomes.WithControl(), lines).Write()
             : [lines.Write() ?? (isOpen ? "No outcome differs clearly." : null),
@@ -30,6 +30,8 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
             yield return new ReadoutCounts(result, names).CalculatedRisk(metric);
         if (absences.List().ToArray() is [_, ..] absent) yield return $"{Capitalized(Strings.Listed(absent))}.";
         yield return names.Unmarked();
+        if (comparison.Differing.Any(fact => result.LoweredBySlowness.Contains(fact.Metric)))
+            yield return NetworkText.SlowerIsNoGain;
     }
 
     private IEnumerable<Prose?> TellProblems()
@@ -42,7 +44,8 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
         OutcomeComparison comparison = new(outcomes, Array.FindAll(problems, fact =>
             topics.Contains(fact.Topic) && !IsCounted(fact)));
         Places places = new(result, new ReadoutNames(result, isMarked: false));
-        SetLines lines = new(comparison, places, deny: null) { MostLines = Strings.MostNamedSets, Favoured = favoured };
+        SetLines lines = new(comparison, places, absences: null)
+        { MostLines = Strings.MostNamedSets, Favoured = favoured };
         return [lines.Write(), .. TellCommon(comparison, lines, places)];
     }
 
@@ -65,7 +68,7 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
     {
         // Once a stall is a symptom in any set, the shorter ones of the others belong beside it.
         null => outcomes.All.Any(finding => finding.Rule.Rank is OutcomeRank.Stall),
-        { Code: LossFindings.Code } => result.Sets.Any(BearsOnVerdict),
+        { Code: LossFindings.Code } => result.RareCause is null && result.Sets.Any(BearsOnVerdict),
         var finding => finding.Rule.Mention is not Mention.Never,
     };
 

@@ -11,8 +11,10 @@ internal static class ReasonText
 {
     public static Claims Describe(ScenarioResult result)
     {
-        bool tellsDivergence = result.AsksVerdict ? ReadoutLeads.IsAboutDivergence(result) : result.Divergence is not null;
-        return new() { Reasons = [(tellsDivergence ? WhyNodesDiverged(result) : null) ?? WhyOneRecoversSooner(result)] };
+        bool tellsDivergence =
+            result.AsksVerdict ? ReadoutLeads.IsAboutDivergence(result) : result.Divergence is not null;
+        Prose? reason = (tellsDivergence ? WhyNodesDiverged(result) : null) ?? WhyOneRecoversSooner(result);
+        return new() { Reasons = [reason] };
     }
 
     /// <summary>A median overshoot as the Answer and its picture give it.</summary>

@@ -30,10 +30,11 @@ internal static class SingleSetText
         Prose divergence = !showsNodes && counts.HasDivergence ? FrequencyText.Of(rates)
             : DivergenceText.Conclusion(rates);
         Prose? downtime = new DowntimeText(result).OfOneArm() ?? RecoveryText.Answer(rates);
+        IEnumerable<Prose?> risks = hasTable ? result.Decides.Select(counts.CalculatedRisk) : [];
         return new Claims
         {
             Verdict = !ReadoutLeads.CountsRuns(result) ? [.. values, downtime, divergence]
-                : [downtime, divergence, .. values, .. result.Decides.Where(_ => hasTable).Select(counts.CalculatedRisk)],
+                : [downtime, divergence, .. values, .. risks],
             Counted = ["divergence", .. hasTable ? counts.Codes : []],
         };
 

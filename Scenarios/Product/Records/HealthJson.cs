@@ -14,7 +14,8 @@ internal static class HealthJson
         Repairs = "repairs_ns", RealTime = "realTimeBlocks_ns", Late = "lateShare", Crashes = "crashes",
         Keyless = "keyless", Overloads = "overloads", Load = "load", Drops = "drops",
         ErrorSeconds = "scheduleError_s", Clocks = "wrongClocks", Fates = "fates", Held = "heldRollouts",
-        WorstLoss = "worstLoss", WorstScripts = "worstScripts", Nodes = "nodes", KeylessNames = "keylessNodes";
+        WorstLoss = "worstLoss", WorstScripts = "worstScripts", Nodes = "nodes", KeylessNames = "keylessNodes",
+        Longest = "longestWaits";
 
     public static JsonObject? Of(Health? health)
     {
@@ -39,6 +40,7 @@ internal static class HealthJson
             (Drops, health.Drops is not { } drops ? null
                 : new JsonArray(drops.Submitted, drops.ByTransactionPools, drops.ByGuaranteePools)),
             (Fates, health.Fates is { } fates ? FatesJson.Write(fates) : null),
+            (Longest, health.LongestWaits is { } waits ? new JsonArray(waits.Seconds, waits.Overdue) : null),
             (WorstLoss, Row(health.WorstLoss)),
             (WorstScripts, Row(health.WorstScripts)),
             (Stuck, Rows(health.Stuck, name => name)),
@@ -90,6 +92,7 @@ internal static class HealthJson
                 ? new PoolDrops(all, transactions, guaranteed)
                 : null,
             Fates = Member(Fates) is { } fates ? FatesJson.Read(fates) : null,
+            LongestWaits = Member(Longest) is { } waits ? new(waits[0].GetDouble(), waits[1].GetInt64()) : null,
             WorstLoss = WindowOf(Member(WorstLoss)),
             WorstScripts = WindowOf(Member(WorstScripts)),
             Stuck = List(Stuck, name => string.Intern(name.GetString()!)),

@@ -4,8 +4,8 @@ namespace FlowSim.Tests.Released;
 
 /// <summary>How today's output differs from that of 0.12.0. The changelog has an upgrade step for each entry.
 /// </summary>
-/// <remarks>The comparisons themselves allow for the order of columns and rows, the single column <c>censored</c>, the
-/// marks of what is not in flow-go, and other values of a claim's <c>topic</c>.</remarks>
+/// <remarks>The comparisons themselves allow for the order of columns and rows, the single column <c>censored</c>, and
+/// the marks of what is not in flow-go.</remarks>
 internal static class AnnouncedChanges
 {
     /// <summary>The columns that follow from the adjustment of p-values, which now has one family.</summary>
@@ -22,7 +22,6 @@ internal static class AnnouncedChanges
 
         // A sweep of the environment ranks no level.
         EnvironmentSweep + @"\S*\.(decision|contrasts|drawbacks|versusBaseline\.(verdict|isHigherBetter|direction))\b",
-        EnvironmentSweep + "the claim .*rank=.(conclusion|drawback)",
 
         // A file of format 1 gets the usual CSV files, and plots only with --figures.
         @"^first/\w+/(runs|compare)\.csv: the column ",

@@ -86,7 +86,7 @@ internal static class Kept
     /// the assumptions of a table of limitations.</summary>
     public static bool IsRewording(string change) => Regex.IsMatch(
         change, """^\S*\.(findings\[\d+\]\.message|problems\[\d+\]\.detail): "[^"]""", RegexOptions.NonBacktracking)
-        || Regex.IsMatch(change, @"^\S*\.limitations\.assumptions\b", RegexOptions.NonBacktracking);
+        || Regex.IsMatch(change, @"^\S*\.(limitations\.assumptions|claims)\b", RegexOptions.NonBacktracking);
 
     /// <summary>Whether a path is of a scenario of 0.8.0 with a 0 for a schedule that was not judged.</summary>
     public static bool HasUnjudgedSchedule(string path) =>

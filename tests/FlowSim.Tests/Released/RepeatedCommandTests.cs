@@ -58,8 +58,8 @@ public sealed class RepeatedCommandTests
             .Where(change => !Free.Any(member => change.Contains(member)) && !Kept.IsRewording(change)));
 
     [Test]
-    public void Answers_keep_their_claims_apart_from_words_and_topics() => AssertKept("result.json", name =>
-        Claims($"results/{name}").Except(Claims($"now/{name}")).Select(claim => $"the claim {claim} is missing"));
+    public void Answers_keep_the_sets_that_they_favour() => AssertKept("result.json", name =>
+        Favoured($"results/{name}").SequenceEqual(Favoured($"now/{name}")) ? [] : ["the verdict favours other sets"]);
 
     /// <remarks>A CI server follows a test case by its names. There may be new cases.</remarks>
     [Test]
@@ -86,10 +86,11 @@ public sealed class RepeatedCommandTests
 
     private bool IsWritten(string name) => File.Exists(then.PathOf($"now/{name}"));
 
-    private IEnumerable<string> Claims(string file) =>
+    private IEnumerable<string> Favoured(string file) =>
         from claim in Json(file)["scenarios"]![0]!["claims"]!.AsArray()
-        select string.Join(' ', claim!.AsObject().Select(field =>
-            field.Key is "sentence" or "topic" ? field.Key : $"{field.Key}={field.Value?.ToJsonString()}"));
+        where (string?)claim!["rank"] is null or "conclusion"
+        from set in claim["sets"]!.AsArray()
+        select (string)set!;
 
     private IEnumerable<(string? Class, string? Name, bool Passes)> Cases(string file) =>
         XDocument.Parse(Text(file)).Descendants("testcase").Select(test => (

@@ -62,7 +62,7 @@ public sealed class LoadStepTests
         Assert.That((run.Find("load-recovery")?.Bound, run["tx-expired"]), Is.EqualTo((Bound.None, 0)));
         Assert.That(LagChart.Of(result)!.Conditions[0].Lines[0].Points.Max(point => point[1]),
             Is.EqualTo(run["sealing-lag-max"]));
-        Assert.That(ResultText.Of(result).Conclusion, Does.Contain("recovery from the burst takes"));
+        Assert.That(ResultText.Of(result).Conclusion, Does.Contain("backlog outlasted the burst by"));
 
         Overload overload = run.Health!.Overloads.Single();
         Assert.That((overload.Stage, overload.Unit), Is.EqualTo((LoadedStage.Execution, WorkUnit.Transactions)));
@@ -133,11 +133,11 @@ public sealed class LoadStepTests
     }
 
     [Test, Long]
-    public void The_threshold_has_the_length_of_the_burst_and_the_affected_runs()
+    public void The_threshold_of_a_burst_has_the_affected_runs()
     {
         ScenarioResult result = Simulated("duration: 60s", "seeds: 1..4", $"sets: [ {Set(2)}, {Set(19)} ]");
         Assert.That(ResultText.Of(result).Conclusion,
-            Does.Match(@"absorbs 2 requests per second for 10\ss, but .* at 19 \([1-3] of 4 runs\)"));
+            Does.Match("^Execution was overloaded.* in [1-3] of 4 runs with [^,]*19"));
 
         static string Set(int rate) =>
             $"{{ name: at-{rate}, {Load($"rate: 1, steps: [ {{ rate: {rate}, during: 10s..20s }} ]")} }}";

@@ -24,7 +24,7 @@ internal sealed class SeenAnswer
         [SymptomKind.CalledOff] = "called off",
         [SymptomKind.StuckNodes] = "got stuck",
         [SymptomKind.NodesBehind] = "fell behind",
-        [SymptomKind.OffSchedule] = "epoch ran .*(early|late|off schedule)",
+        [SymptomKind.OffSchedule] = "epoch (ran|ended) .*(early|late|off schedule)",
     };
 
     private static readonly Dictionary<string, double> Units = new()
@@ -33,6 +33,8 @@ internal sealed class SeenAnswer
         ["min"] = 60,
         ["h"] = 3_600,
     };
+
+    private static readonly string[] Stages = ["finalization", "execution", "sealing", "collection"];
 
     private readonly PageAnswer parts;
     private readonly string conclusion;
@@ -57,20 +59,26 @@ internal sealed class SeenAnswer
     public IReadOnlyList<string> Favoured { get; }
 
     /// <summary>The longest duration that Problems gives a stall, in seconds.</summary>
-    public double LongestStall => parts.ProblemsShown()
-        .SelectMany(one => Regex.Matches(one.Label, @"(?<=stalled .*)\b(\d[\d,.]*) (s|min|h)\b"))
+    public double LongestStall => Stages.SelectMany(stage => parts.CellsOf($"Longest stall of {stage}").Values)
+        .SelectMany(cell => Regex.Matches(cell, @"\b(\d[\d,.]*) (s|min|h)\b"))
         .Select(time => double.Parse(time.Groups[1].Value, CultureInfo.InvariantCulture) * Units[time.Groups[2].Value])
         .DefaultIfEmpty().Max();
 
     public static bool Says(string sentences, SymptomKind kind) =>
         Regex.IsMatch(sentences, Names[kind], RegexOptions.IgnoreCase);
 
-    /// <summary>Whether Problems counts runs of a set with a symptom. A row on several stages leaves that to its parts.
-    /// </summary>
+    /// <summary>Whether What happened counts runs of a set with a symptom, or gives the length of its stall.</summary>
     /// <param name="label">The set's name in reports; null if it is the only set.</param>
-    public bool Counts(string? label, SymptomKind kind) => parts.ProblemsShown()
-        .Where(one => label is null || Regex.IsMatch(one.Place, $@"(^|=){Regex.Escape(label)}( |\+|$)"))
-        .Any(one => Says(one.Label, kind) && !Regex.IsMatch(one.Label, @"cause: | or \w+ stalled"));
+    public bool Counts(string? label, SymptomKind kind)
+    {
+        if (Array.Find(Stages, stage => Strings.NameOf(kind) == $"{stage}-stall") is { } stalled)
+            return parts.CellsOf($"Longest stall of {stalled}")
+                .Any(cell => IsOfSet(cell.Key) && cell.Value.Says(@"\d"));
+        return parts.ProblemsShown()
+            .Any(one => IsOfSet(one.Place) && Says(one.Label, kind) && !one.Label.Says("cause: "));
+
+        bool IsOfSet(string place) => label is null || Regex.IsMatch(place, $@"(^|=){Regex.Escape(label)}( |\+|$)");
+    }
 
     /// <summary>Whether the answer calls a set best or recommends it, in Results or in the Answer.</summary>
     public bool Praises(string label) =>

@@ -70,7 +70,7 @@ internal sealed class AnswerFigures(RenderedStudy study)
     {
         string text = FiguresOf(sentence);
         IEnumerable<string> counts =
-            Pattern(Ratio).Matches(text).Where(one => !IsCounted(one) && !study.TellsShortStalls(sentence))
+            Pattern(Ratio).Matches(text).Where(one => !IsCounted(one) && !RenderedStudy.TellsShortStalls(sentence))
                 .Select(one => one.Value);
         IEnumerable<string> values = AmountsIn(Pattern(Ratio).Replace(text, ""))
             .Where(one => !ShownAmounts.Concat(DetailedAmounts).Any(one.Matches) && !IsInput(one))
@@ -125,7 +125,7 @@ internal sealed class AnswerFigures(RenderedStudy study)
         }
 
         if (!sentence.Says(@"in (at least )?\d+ of \d+ (run|upgrade)|% of runs|halted runs")) yield break;
-        if (sentence.Says("expectation") || study.TellsShortStalls(sentence)) yield break;
+        if (sentence.Says("expectation") || RenderedStudy.TellsShortStalls(sentence)) yield break;
         IEnumerable<KnownHarm> harms = KnownHarm.All.Where(harm => sentence.Says(harm.Words));
         // Crashes on a diverged state are that divergence.
         foreach (KnownHarm harm in sentence.Says("diverged state") ? harms : harms.Take(1))

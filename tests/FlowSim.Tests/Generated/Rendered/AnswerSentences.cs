@@ -88,7 +88,7 @@ internal sealed class AnswerSentences(RenderedStudy study)
 
     private IEnumerable<string> Counts() =>
         from sentence in Unlisted
-        where sentence.Says(@"of \d+ runs?\b") && !sentence.Says(@"runs at ") && !study.TellsShortStalls(sentence)
+        where sentence.Says(@"of \d+ runs?\b") && !sentence.Says(@"runs at ") && !RenderedStudy.TellsShortStalls(sentence)
         from harm in KnownHarm.All.Where(one => sentence.Says(one.Words)).Take(1)
         from clause in sentence.Split("; ")
         where !clause.Says("at best")

@@ -96,7 +96,7 @@ public sealed class CorruptedAnswerTests
     public void A_wrong_decision_or_item_fails(int seed, string from, string to, string violation) =>
         AssertBreaks(LayoutRule.AnswerLists, Corrupted(seed, from, to), violation);
 
-    [TestCase(Upgrade, "; 2 of 2 runs halted"), TestCase(Downtime, "^Problem: .*")]
+    [TestCase(Upgrade, "; 2 of 2 runs halted"), TestCase(Downtime, ".*halted.*")]
     public void An_answer_without_its_halt_fails(int seed, string words) =>
         AssertBreaks(LayoutRule.GraveProblems, Corrupted(seed, words, ""), "lacks its halt");
 
@@ -135,7 +135,7 @@ public sealed class CorruptedAnswerTests
 
     [Test]
     public void An_answer_that_differs_from_the_json_fails() =>
-        AssertBreaks(LayoutRule.SameCells, Corrupted(Compressed, "^No run halted", "No run stopped"),
+        AssertBreaks(LayoutRule.SameCells, Corrupted(Compressed, "no node", "no server"),
             "result.json has another");
 
     [Test]

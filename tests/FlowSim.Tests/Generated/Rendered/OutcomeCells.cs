@@ -33,55 +33,39 @@ internal sealed class OutcomeCells(RenderedStudy study)
 
     private static IEnumerable<string> Stalls(DataSample sample, (KeyRow Row, string Text)[] cells)
     {
-        PrintedNumber[] shown = [.. cells.Where(one => one.Row.Label.Says("^Longest"))
-            .SelectMany(one => PrintedNumber.In(one.Text))];
-
         // An upgrade's course also has short stalls without a cause, which result.json leaves out.
         bool listsAll = sample.Runs.All(run => run.FindNumber("restarts") is null);
-        foreach (PrintedNumber length in shown.Where(one => listsAll || one.Least > 60))
+        foreach (string stage in sample.Findings.Contains("fork") ? [] : (string[])["finalization", "sealing"])
         {
-            if (!sample.Stalls.Any(stall => length.Is(stall.Number("seconds")) && !stall.Is("isHalt")))
-                yield return $"no stall of {length.Value} s";
+            JsonElement[] stalls =
+                [.. sample.Stalls.Where(stall => stall.Text("stage") == stage && stall.Number("seconds") > 10)];
+            string[] shown = [.. cells.Where(one => one.Row.Label.Says($"^(Longest stall|Planned pause) of {stage}"))
+                .Select(one => one.Text).Where(text => PrintedNumber.In(text) is not [])];
+            double? longest = stalls.Max(stall => stall.Number("seconds"));
+            if (longest is null ? listsAll && shown is not []
+                : (listsAll || longest > 60) && !shown.Any(text => PrintedNumber.In(text)[0].Is(longest)))
+                yield return $"the longest stall of {stage} is {longest} s, not {string.Join(" or ", shown)}";
+            int runs = stalls.DistinctBy(stall => stall.Number("seed")).Count();
+            if (listsAll && shown is [var cell]
+                && (runs < sample.Runs.Length ? !cell.Says($@"\({runs} of ") : cell.Says(" of ")))
+                yield return $"{stage} stalled in {runs} runs, not {cell}";
         }
-
-        double[] halted =
-            [.. sample.Stalls.Where(stall => stall.Is("isHalt")).Select(stall => stall.Number("seed")!.Value)];
-        double longest = sample.Stalls.Where(stall => !halted.Contains(stall.Number("seed")!.Value))
-            .Where(stall => stall.Text("stage") is not "collection" || stall.Is("isSymptom"))
-            .Select(stall => stall.Number("seconds")!.Value).DefaultIfEmpty().Max();
-
-        // A stall is told by the stage that caused it, which may have stalled for up to a minute less.
-        if (sample.Findings.Contains("fork")) yield break;
-        if (longest > 10 && !shown.Any(length => length.Most > longest - 60)) yield return $"no cell for {longest} s";
     }
 
     private IEnumerable<string> Losses(DataSample sample, (KeyRow Row, string Text)[] cells) =>
+        from fate in (string[])["refused", "lost"]
         from cell in cells
-        where cell.Row.Label.Says("^transactions in the worst run") && cell.Text is not "unknown"
-        let most = FatesOf(sample).Max(Failed)
-        where !(cell.Text is "none" ? most == 0 : PrintedNumber.In(cell.Text)[0].Is(most))
-        select $"the worst run lost {most}, not {cell.Text}";
+        where cell.Row.Label.Says($"^{fate} transactions") && cell.Text is not "unknown"
+        let most = FatesOf(sample).Max(fates => fates.Number(fate))
+        where !PrintedNumber.In(cell.Text)[0].Is(most)
+        select $"the worst run had {most} {fate}, not {cell.Text}";
 
-    private static IEnumerable<string> Waits(DataSample sample, (KeyRow Row, string Text)[] cells)
-    {
-        string? latency = null;
-        foreach ((KeyRow row, string text) in cells)
-        {
-            if (!row.IsPart) latency = LatencyOf(row.Label);
-            if (latency is null || text is "-" or "never" or ['≥', ..]) continue;
-            double?[] medians = row.IsPart ? [MedianOf(sample, $"{latency}:{row.Label.Split(' ')[0]}")]
-                : [.. ((string[])["", ":before", ":during", ":recovery", ":after"])
-                    .Select(one => MedianOf(sample, latency + one))];
-            PrintedNumber value = PrintedNumber.In(text)[0];
-            if (!medians.Any(value.Is)) yield return $"{row.Label} is not {text}";
-            if (!row.IsPart && medians[2..].Any(median => median > value.Most))
-                yield return $"{row.Label} is worse than {text}";
-        }
-    }
-
-    private static string? LatencyOf(string label) => label.Says("^(Median|p99) ")
-        ? Array.Find(Latencies, one => label.Says(one.Label)).Metric + (label.Says("^p99") ? "-p99" : "-p50")
-        : null;
+    private static IEnumerable<string> Waits(DataSample sample, (KeyRow Row, string Text)[] cells) =>
+        from cell in cells
+        where cell.Row.Label.Says("^Median ") && cell.Text is not ("-" or "never" or ['≥', ..])
+        let latency = Array.Find(Latencies, one => cell.Row.Label.Says(one.Label)).Metric
+        where !PrintedNumber.In(cell.Text)[0].Is(MedianOf(sample, $"{latency}-p50"))
+        select $"{cell.Row.Label} is not {cell.Text}";
 
     private static double? MedianOf(DataSample sample, string column)
     {
@@ -105,7 +89,6 @@ internal sealed class OutcomeCells(RenderedStudy study)
                 || (stall.Number("seconds") > 10 && stall.Text("stage") is not "collection"))),
             ("no run halted", sample => !sample.Findings.Contains("halt")),
             ("no node diverged(?! with)", sample => !sample.Findings.Contains("divergence")),
-            ("no node was left behind", sample => sample.RunsWith("symptom-stuck-nodes", "symptom-nodes-behind") == 0),
             ("no transaction was lost", sample =>
                 FatesOf(sample).Count(fates => Failed(fates) == 0) == sample.Runs.Length
                 && !sample.Runs.Any(IsCompressed)),

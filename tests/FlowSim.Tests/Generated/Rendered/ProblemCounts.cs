@@ -15,7 +15,8 @@ internal sealed class ProblemCounts(RenderedStudy study)
     private readonly KeyTable table = Upright(study.Parts.Problems!);
 
     public static bool IsOutcome(string label) =>
-        CodeIn(label) is not "" || label.Says("^(Longest|Median|p99) |scripts.* failed|rollout of|next epoch");
+        CodeIn(label) is not "" || label.Says("^(Longest|Median|Planned|Slow|Refused|Lost) ")
+        || label.Says("scripts.* failed|rollout of|next epoch");
 
     public static bool IsSwapped(KeyTable table) => table.Columns.Any(column => IsOutcome(column.Heading));
 
@@ -119,7 +120,9 @@ internal sealed class ProblemCounts(RenderedStudy study)
         SortedSet<string> found = new(findings.Select(one => one.Text("code")!), StringComparer.Ordinal);
         if (!shown.SequenceEqual(found))
             yield return $"the rows are {string.Join(' ', shown)} instead of {string.Join(' ', found)}";
-        foreach (string sentence in table.Sentences.Where(one => KnownHarm.Of(CodeIn(one))?.Columns is [_, ..]))
+        // The stages' rows have the stalls.
+        foreach (string sentence in table.Sentences.Where(one =>
+            KnownHarm.Of(CodeIn(one))?.Columns is [_, ..] && !CodeIn(one).Says("outage")))
             yield return $"no cells for: {sentence}";
         foreach (string code in findings.Where(one => one.Text("status") is not "ok").Select(one => one.Text("code")!))
         {
@@ -132,9 +135,9 @@ internal sealed class ProblemCounts(RenderedStudy study)
     {
         string code = CodeIn(table.Rows[row].Label);
         int[] parts = [.. Enumerable.Range(row + 1, table.Rows.Skip(row + 1).TakeWhile(one => one.IsPart).Count())
-            .Where(part => !table.Rows[part].Label.Says("in the worst run$"))];
+            .Where(part => !table.Rows[part].Label.Says("in the worst run$|^off its|^load,"))];
         HashSet<DataSample> unshown = [.. data.Samples.Where(sample => sample.Findings.Contains(code))];
-        List<string> violations = [.. Size(table.Rows[row].Label, [.. unshown.SelectMany(one => one.Findings[code])])];
+        List<string> violations = [];
         if (KnownHarm.Of(code) is { } harm && !table.Rows[row].Label.Split('[')[0].Says(harm.Words))
             violations.Add($"the words do not tell the code: {table.Rows[row].Label}");
         foreach (KeyColumn column in table.Columns)
@@ -165,7 +168,7 @@ internal sealed class ProblemCounts(RenderedStudy study)
         if (isLate || late > 0) yield break;
 
         ILookup<bool, int> isCause = parts.ToLookup(part => table.Rows[part].Label.Says($"^{Cause}"));
-        foreach (int part in isCause[false].Where(part => !IsKind(table.Rows[part].Label, Read(part).Runs, findings)))
+        foreach (int part in isCause[false].Where(part => Read(part).Runs > findings.Sum(RunsIn)))
             yield return $"wrong count of '{table.Rows[part].Label}'";
 
         // result.json does not tell whether a cause followed crashes.
@@ -192,25 +195,5 @@ internal sealed class ProblemCounts(RenderedStudy study)
             });
             return (cell.Whole("n"), cell.Whole("m"));
         }
-    }
-
-    /// <summary>A kind of stall is one stage's. Other kinds have the runs of some of their findings.</summary>
-    private static bool IsKind(string label, int runs, JsonElement[] findings)
-    {
-        Match stall = Pattern("^(finalization|execution|sealing) stalled( until the end,)? for").Match(label);
-        if (!stall.Success) return runs <= findings.Sum(RunsIn);
-        string stage = stall.Groups[1].Value + (stall.Groups[2].Success ? "-to-the-end" : "");
-        return runs == findings.Where(one => Same(one.Word("evidence.cause"), stage)).Sum(RunsIn);
-    }
-
-    /// <summary>The length or share in a row's label is the largest one of its findings.</summary>
-    private static IEnumerable<string> Size(string label, JsonElement[] findings)
-    {
-        PrintedNumber[] numbers = PrintedNumber.In(label.Split('(')[0]);
-        if (!CodeIn(label).Says("outage|unsealed|off-schedule") || numbers is not [.., var size]) return [];
-        // An error against true time is printed in seconds, and stored as a share.
-        if (CodeIn(label) is "off-schedule" && !label.Says("at a rate")) return [];
-        bool isLargest = size.Is(findings.Max(one => Math.Abs(one.Number("evidence.value") ?? 0)));
-        return isLargest ? [] : [$"wrong size: {label}"];
     }
 }

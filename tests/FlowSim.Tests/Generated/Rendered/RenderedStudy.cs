@@ -87,8 +87,8 @@ internal sealed record RenderedStudy(
         select (list.Groups["heading"].Value, item.Value);
 
     /// <summary>Without a metric, a stall's runs include those in which it was too short to be a finding.</summary>
-    public bool TellsShortStalls(string sentence) =>
-        !Yaml.Says("decides:|limits:|map:") && sentence.Says("^[A-Z][a-z]+ (stalled|paused) for");
+    public static bool TellsShortStalls(string sentence) =>
+        sentence.Says("(stalled|paused) for") && !sentence.Says("halted");
 
     /// <param name="results">The results folder of the scenario <c>tiny</c> in <c>s.yaml</c>.</param>
     public static RenderedStudy Read(string results, string terminal, string details)

@@ -63,7 +63,7 @@ internal sealed class StallFigures(RenderedStudy study)
     private IEnumerable<string> InProblems() =>
         from text in ProblemCounts.Upright(study.Parts.Problems!).Rows.Select(row => row.Label).Concat(study.Sentences)
         let told = Pattern(@"^([a-z, ]+) (?:stalled|lost its quorum)[a-z, ]* for (.*?)(?: in | at \d| with |[,:] |$)")
-            .Match(text.Replace("Problem: ", ""))
+            .Match(text)
         let isBound = told.Value.Says("at least|or more|until the end")
         from length in In(told.Groups[2].Value)
         where !samples.SelectMany(sample => sample.Stalls).Any(stall => told.Groups[1].Value.Names(stall.Text("stage")!)

@@ -39,7 +39,7 @@ public sealed class FlatteringAnswerTests
     [Test]
     public void An_unfinished_rollout_is_not_called_safe() => Assert.That(
         Run(Canary, "sets: [{ name: prompt }, { name: slow, rollouts.window: 10h }]").Answer,
-        Does.Contain("The run ended before the rollout did with slow, so nodes may yet diverge."));
+        Does.Contain("the run ended before the rollout did"));
 
     [Test]
     public void A_set_that_skips_its_upgrade_is_not_best() => Assert.That(

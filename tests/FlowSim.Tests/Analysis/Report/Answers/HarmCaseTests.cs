@@ -85,7 +85,7 @@ public sealed class HarmCaseTests
         Assert.That(result.Decision!.Ranking.Select(set => (set.Set, set.Harms.SingleOrDefault())),
             Is.EqualTo(new (string, string?)[] { ("half-second", "off-schedule"), ("shipped", null) }));
         Assert.That(result.Answer, Does.StartWith("half-second leads, but has a problem")
-            .And.Match("Problem: the epoch ran .* with half-second").And.Not.Contain("is best"));
+            .And.Match("The epoch ran .* with half-second").And.Not.Contain("is best"));
         Assert.That(Finding(result, "off-schedule")!.Value, Is.InRange(16 / 250.0, 70 / 250.0));
     }
 
@@ -151,7 +151,7 @@ public sealed class HarmCaseTests
     {
         ScenarioResult result = Result(AnswerCases.Text("wrong-seals-best"));
         Assert.That(result.Decision!.PlaceOf("four").Place, Is.EqualTo(SetPlace.SealsIncorrectly));
-        Assert.That(result.Answer, Does.Match(@"halted.* in \d+ of 8 runs with two|two: .*\d+ of 8 runs halted"));
+        Assert.That(result.Answer, Does.Match(@"halted.* in \d+ of 8 runs with two|two: .*halted in \d+ of 8 runs"));
         Assert.That(result.Decision.Best, Has.None.EqualTo("four"));
     }
 

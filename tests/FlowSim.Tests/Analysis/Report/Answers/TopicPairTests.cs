@@ -128,8 +128,8 @@ public sealed class TopicPairTests
     public void The_verdict_precedes_the_outcomes_and_those_the_reasons()
     {
         ScenarioResult result = Topics.Values.Aggregate(Studies[1].Value, (one, topic) => topic.Add(one));
-        Assert.That(ResultText.Of(result).Answer,
-            Does.Match("^No verdict: .*After the rollout.*were not sealed.*Compression may bias this.*had node outages"));
+        Assert.That(ResultText.Of(result).Answer, Does.Match(
+            "^No verdict: .*After the rollout.*were not sealed.*Compression may bias this.*had node outages"));
     }
 
     [Test, Long]

@@ -48,11 +48,10 @@ public sealed class TourAnswerTests
               rollouts:
                 - { image: b, from: 20s, window: 1m, max-offline: 15% }
                 - { image: c, of: { role: verification }, from: 2m, window: 1m, max-offline: 15% }
-        """), Does.Contain("Every rollout finished").IgnoreCase.And.Not.Contain("[plan-deviation]"));
+        """), Does.Contain("The rollout took").IgnoreCase.And.Not.Contain("[plan-deviation]"));
 
-    [TestCase("20s", "Every rollout finished and the next epoch started.")]
-    [TestCase("6m", "Every rollout finished. ")]
-    public void Only_a_switchover_after_the_rollout_began_is_an_achievement(string from, string achieved) =>
+    [TestCase("20s", true), TestCase("6m", false)]
+    public void Only_a_switchover_after_the_rollout_began_is_an_achievement(string from, bool isTold) =>
         Assert.That(Printed($$"""
             format: 2
             scenarios:
@@ -68,7 +67,7 @@ public sealed class TourAnswerTests
                   images: [ { name: a, version: 0.41.0 }, { name: b, version: 0.41.1 } ]
                   operators: { downtime: 1s }
                   rollouts: [ { image: b, from: {{from}}, window: 1m, max-offline: 15% } ]
-            """), Does.Contain(achieved));
+            """).Contains("The next epoch started", StringComparison.Ordinal), Is.EqualTo(isTold));
 
     [TestCase(1000, "No transaction was lost at 1000.")]
     [TestCase(12, ", and up to 18 at 12, as guarantee pools were full")]

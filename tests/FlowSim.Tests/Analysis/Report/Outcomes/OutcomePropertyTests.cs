@@ -109,7 +109,7 @@ public sealed class OutcomePropertyTests
         Assert.That(Said(run => run with { Health = null, Periods = null }),
             Does.Not.Match("(?i)no node was left|none of this"));
         Assert.That(Said(run => run with { Health = null, Periods = null, Disruptions = null }),
-            Does.Not.Match(@"(?im)nothing stalled|^ *Longest.*\bnone\b"));
+            Does.Not.Match(@"(?im)nothing stalled|^ *Longest stall.*\bnone\b"));
 
         string Said(Func<Measurement, Measurement> older)
         {

@@ -14,8 +14,8 @@ public sealed class LeadingOutcomeTests
     {
         (string[] answer, string title, double[] drawn) = Run(Outages);
 
-        Assert.That(answer[0], Does.Match(@"^Finalization stalled for 7\d s at outage length 70s"));
-        Assert.That(answer, Has.Member("Nothing stalled at 5s.").And.One.Contains("outage length"));
+        Assert.That(answer[0], Does.StartWith("Finalization stalled").And.Contain("outage length 20s up to 70s"));
+        Assert.That(answer, Has.One.Match(@"^  70s: finalization stalled for 7\d s").And.One.StartWith("  5s: "));
         Assert.That(title, Does.StartWith("Longest stall or pause"));
         Assert.That(drawn, Is.EqualTo([0, 20, 70]).Within(3));
     }
@@ -35,7 +35,7 @@ public sealed class LeadingOutcomeTests
     {
         (string[] answer, string title, double[] drawn) = Run("sweep: { target-view-time: [800ms, 400ms] }");
 
-        Assert.That(answer[0], Does.Match(@"^The median finality latency .* at target-view-time=800ms, .* at 400ms"));
+        Assert.That(answer[0], Is.EqualTo("Median finality latency was longest at target-view-time=800ms."));
         Assert.That(title, Does.StartWith("Median finality latency"));
         Assert.That(drawn[1], Is.GreaterThan(1.5 * drawn[0]));
     }
@@ -46,7 +46,7 @@ public sealed class LeadingOutcomeTests
         (string[] answer, string title, _) = Run(Outages, "decides: [longest-finality-gap]");
 
         Assert.That(answer[0], Does.Match("^Longest finalization stall is .* at outage length 5s, .* at 20s and"));
-        Assert.That(answer[1], Does.Match(@"^Finalization stalled .* at 70s\.$"));
+        Assert.That(answer[1], Does.Match("^Finalization stalled .* 70s"));
         Assert.That(title, Does.StartWith("Longest finalization stall"));
     }
 
@@ -61,8 +61,8 @@ public sealed class LeadingOutcomeTests
                 + "drain: { window: 10s } }",
             "sweep: { late: [0%, 90%] }");
 
-        Assert.That(answer[0], Does.Match(@"stalled for .*3\.\d min at late operators 90%"));
-        Assert.That(answer[1], Does.Match(@"paused for .*4\d s at 0%"));
+        Assert.That(answer[0], Does.EndWith("longest at late operators 90%."));
+        Assert.That(answer, Has.One.Match(@" 0%: .*paused for .*4\d s").And.One.Match(@"90%: .*stalled .*3\.\d min"));
         Assert.That(title, Does.StartWith("Longest stall or pause"));
         Assert.That(drawn, Is.EqualTo([44, 210]).Within(15));
     }
@@ -83,7 +83,7 @@ public sealed class LeadingOutcomeTests
                   max-offline: 10% }] }
             """);
 
-        Assert.That(answer, Has.One.Match(@"^The upgrade activated at [45]\.\d min at \S*90%, and at .* at 67%\.$"));
+        Assert.That(answer, Has.One.Match(@"90%: .*activated at [45]\.\d min").And.One.Match("67%: .*activated at"));
     }
 
     private static (string[] Answer, string Title, double[] Drawn) Run(params string[] keys)

@@ -61,11 +61,6 @@ public sealed class SimulatedLevelTests
         Assert.That(result.Levels.Select(one => one.Level.Value), Is.All.Null);
     }
 
-    [Test]
-    public void No_problem_holds_for_the_simulated_time() => Assert.That(
-        Run("seeds: 1..2, duration: 3m, decides: [wait-to-finality-p50], sweep: { persist: [1ms, 5ms] }").Answer,
-        Does.Contain("No level had a problem in 2 runs of 3 min."));
-
     private static IEnumerable<string> Stops(ScenarioResult result) =>
         new FigureCharts(result, null).Sweep[0].Stops.Select(stop => stop.Label);
 

@@ -1,4 +1,4 @@
-# opens: The p99 time to seal rose from 1\d s to [12](\.\d)? min
+# opens: Time to seal reached [12](\.\d)? min \(median: 1\d s\)
 # says: Nothing stalled
 format: 2
 scenarios:

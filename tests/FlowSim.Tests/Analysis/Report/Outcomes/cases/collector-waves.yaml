@@ -1,7 +1,6 @@
 # opens: Collection stalled
-# says: No transaction was lost with one-at-a-time
-# says: were refused or lost with [^.]*quarter
-# says: were (refused|lost)[^.]* with [^.]*all-at-once
+# says: one-at-a-time: (?:(?!lost|refused).)* quarter
+# says: quarter and all-at-once: .* were refused or lost
 format: 2
 scenarios:
 - name: collector-waves

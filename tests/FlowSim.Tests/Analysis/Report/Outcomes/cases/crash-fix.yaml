@@ -1,5 +1,5 @@
 # opens: Nodes crashed repeatedly on a bug
-# says: Execution stalled for 4\.\d min, because a bug crashed nodes[^.]*resumed
+# says: Sealing stalled for 4\.\d min, because a bug crashed nodes.*Every stall ended
 # never: from \d|stayed near
 format: 2
 scenarios:

@@ -1,5 +1,5 @@
-# opens: The sets differ most in
-# says: median finality latency was [^ ]+ s with fast, and [^ ]+ s with slow
+# opens: Median finality latency was longest with fast
+# says: on a slower network is no gain
 format: 2
 scenarios:
   - name: disks

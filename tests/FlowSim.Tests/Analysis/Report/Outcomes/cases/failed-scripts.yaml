@@ -1,6 +1,6 @@
-# opens: Sealing paused for (up to )?3\d s with every set
-# says: 1\d\d scripts failed with local
-# says: No script failed with [^.]*failover
+# opens: Scripts failed with on-executors
+# says: local: 1\d\d scripts failed
+# says: failover: no script failed
 format: 2
 scenarios:
 - name: failed-scripts

@@ -1,6 +1,5 @@
-# opens: Nodes diverged with wipe
-# says: calculated risk: 100%
-# says: No node diverged with new-image or old-image
+# opens: Nodes diverged \(1 of 4 execution nodes\) with wipe
+# says: new-image and old-image: no node diverged
 # says: the new image executed blocks that belong to the old rules
 format: 2
 scenarios:

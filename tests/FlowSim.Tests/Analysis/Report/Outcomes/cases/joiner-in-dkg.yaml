@@ -1,4 +1,4 @@
-# opens: Nodes got stuck for good[^.]* with late-restarts \(consensus-\d+\)[^.]*beacon key
+# opens: Nodes got stuck for good \(consensus-\d+\) with late-restarts[^.]*beacon key
 # never: stuck[^.]*(on-time|late )
 format: 2
 scenarios:

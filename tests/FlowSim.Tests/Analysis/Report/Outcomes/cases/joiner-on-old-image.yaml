@@ -1,7 +1,7 @@
 # opens: Nodes diverged
-# says: old-image: \d of 8 runs \(only verification nodes\)
-# says: new-image: \d of 8 runs \(execution nodes in 4\)
-# says: stuck for good[^.]* with old-image \(1 execution node
+# says: old-image: in \d of 8 runs \(\S+ of 6 verification nodes
+# says: new-image: in \d of 8 runs \(\S+ of 7 execution nodes
+# says: old-image: .*stuck for good[^;]*\(1 execution node.* new-image: 
 format: 2
 scenarios:
 - name: joiner-on-old-image

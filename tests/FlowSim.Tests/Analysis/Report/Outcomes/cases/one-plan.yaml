@@ -1,5 +1,5 @@
 # opens: Sealing stalled for (up to )?3\d s
-# says: p99 time to seal rose from 1\d s to 4\d s
+# says: Time to seal reached 4\d s
 format: 2
 scenarios:
 - name: one-plan

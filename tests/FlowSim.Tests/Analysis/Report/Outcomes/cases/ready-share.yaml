@@ -1,6 +1,6 @@
-# opens: Finalization stalled
-# says: activated at [89](\.\d)? min at 90%, and at (2(\.\d)? min|1\d\d s) at 67%
-# says: were refused[^.]* at every level
+# opens: The chain was interrupted longest at \S+67%
+# says: 67%: .*activated at (2(\.\d)? min|1\d\d s).* 90%: .*activated at [89](\.\d)? min
+# says: At every level, [^.]*were refused
 format: 2
 scenarios:
 - name: ready-share

@@ -1,6 +1,6 @@
 # opens: The upgrade did not complete[^.]* with big-missing
-# says: The upgrade activated with small-missing
-# says: were refused[^.]* with every set
+# says: small-missing: the upgrade activated
+# says: With every set, [^.]*were refused
 format: 2
 scenarios:
 - name: ready-weight

@@ -1,5 +1,5 @@
 # opens: \d+ of \d+ transactions were refused
-# says: median time to seal stayed near
+# says: \(median: 10 s\)
 # never: from never
 format: 2
 scenarios:

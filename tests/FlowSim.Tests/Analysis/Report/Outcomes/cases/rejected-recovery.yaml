@@ -1,5 +1,5 @@
 # opens: Epoch fallback mode did not end[^.]*rejected
-# says: The next epoch started with accepted
+# says: accepted: the next epoch started
 format: 2
 scenarios:
 - name: rejected-recovery

@@ -1,5 +1,5 @@
 # opens: Sealing halted in 2 of 2 runs, because verifiers refused a chunk
-# says: execution nodes diverged
+# says: Nodes diverged in 2 of 2 runs \([^)]*execution nodes
 # says: old and new images gave different results
 format: 2
 scenarios:

@@ -1,6 +1,6 @@
 # opens: Sealing stalled for (up to )?3\d s with together
-# says: Nothing stalled with one-by-one
-# says: to 4\d s with together, and stayed near 1\d s with one-by-one
+# says: stalled for up to \d\d s with together,
+# says: one-by-one: time to seal reached 1\d s
 format: 2
 scenarios:
 - name: restart-executors

@@ -1,5 +1,5 @@
-# opens: Nodes fell behind and did not catch up[^.]* with single \(consensus-
-# says: No node was left behind with today
+# opens: Nodes fell behind and did not catch up \(consensus-[^.]* with single
+# says: today: no node was left behind
 format: 2
 scenarios:
 - name: slow-sync

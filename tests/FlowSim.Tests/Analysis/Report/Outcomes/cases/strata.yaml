@@ -1,5 +1,5 @@
 # opens: Under hcu \(not in flow-go\), the total halt risk
-# says: in the runs predicted to lose
+# says: of 2 runs predicted to lose
 # never: (?<!runs?|upgrades) predicted to lose
 format: 2
 scenarios:

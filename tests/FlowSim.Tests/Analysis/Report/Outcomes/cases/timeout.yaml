@@ -1,4 +1,4 @@
-# opens: The sets differ most in local timeouts: [56]\d\d per 1000 with low, vs \d\d(\.\d)? per 1000 with today
+# opens: Nodes timed out most with low\. today: nodes timed out in \d% of views low: nodes timed out in [56]\d%
 format: 2
 scenarios:
   - name: timeout

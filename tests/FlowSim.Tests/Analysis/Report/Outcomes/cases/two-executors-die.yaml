@@ -1,4 +1,4 @@
-# opens: The median time to seal (was|reached|stayed near) (9\.\d+|10) s
+# opens: Time to seal reached 1\d s \(median: (9\.\d|10) s\)
 # says: Nothing stalled
 format: 2
 scenarios:

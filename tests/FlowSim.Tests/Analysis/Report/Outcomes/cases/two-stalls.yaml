@@ -1,5 +1,4 @@
-# opens: Execution stalled for
-# says: Sealing stalled for \d\d s, because .*, and for longer while an earlier stage stalled
+# opens: Sealing stalled for 2\.\d min, because too few execution nodes
 format: 2
 scenarios:
 - name: two-stalls

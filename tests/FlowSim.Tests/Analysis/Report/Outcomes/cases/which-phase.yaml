@@ -1,5 +1,5 @@
 # opens: Epoch fallback mode began[^.]* with phase=dkg
-# says: The next epoch started with phase=staking
+# says: phase=staking: the next epoch started
 format: 2
 scenarios:
 - name: which-phase

@@ -1,0 +1,12 @@
+# opens: The epoch ran [^.]* 23% early at [^ ]*1250ms
+# says: 1250ms: median time to seal was 12 s; median finality .* 800ms: .* 500ms: .* 300ms: 
+format: 2
+scenarios:
+  - name: lower-view-times
+    question: "What happens as cruise control's target view time is lowered from 1.25 s to 0.3 s?"
+    profile: mainnet-2026
+    seeds: 1..3
+    nodes: { consensus: 10, collection: 2, execution: 2, verification: 3, access: 1 }
+    epoch: { views: 2000, target-view-time: 800ms }
+    duration: 200s
+    sweep: { epoch.target-view-time: [1250ms, 800ms, 500ms, 300ms] }

@@ -1,0 +1,14 @@
+# opens: low-ki is best
+# says: With every set, finalization stalled for up to 61 s in 10 of 10 runs
+# never: [48] of 10|next choice
+format: 2
+scenarios:
+  - name: cliff
+    question: Which set copes better with a lost quorum?
+    profile: mainnet-2026
+    nodes: { consensus: 7, collection: 0, execution: 0, verification: 0, access: 0 }
+    faults: [ { crash: { role: consensus, count: 3 }, during: 60s..118800ms } ]
+    duration: 8m
+    seeds: 1..10
+    decides: [wait-to-finality-p99]
+    sets: [ { name: today }, { name: low-ki, KI: 0.02 } ]

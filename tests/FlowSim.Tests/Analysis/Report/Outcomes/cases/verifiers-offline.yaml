@@ -1,0 +1,14 @@
+# opens: Sealing stalled for up to 10\d s, because the verifiers
+# says: Time to seal reached 11\d s
+# says: Every stall ended, finalization continued, and no transaction was lost
+format: 2
+scenarios:
+  - name: verifiers-offline
+    question: "What happens if every verification node is down for 90 seconds?"
+    profile: mainnet-2026
+    seeds: 1..3
+    nodes: { consensus: 7, collection: 4, execution: 3, verification: 4, access: 2 }
+    epoch: { views: 2000, target-view-time: 800ms }
+    duration: 330s
+    faults:
+      - { crash: { role: verification }, during: 60s..150s }
