@@ -26,10 +26,12 @@ public sealed class UntabledFigureTests
 
     private const string Restarts =
         "nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }; seeds: 1..2; "
-        + "decides: [diverged-per-upgrade]; upgrade-study: { strategies: [hcu], verifiers: like-execution, "
-        + "change: { chunks-affected: 50% }, rollout: { over: 1m, staged: 1m }, restarts: { every: 3m } }";
+        + "decides: [diverged-per-rejoin]; upgrade-study: { strategies: [hcu, protocol-version], "
+        + "verifiers: like-execution, change: { chunks-affected: 50% }, rollout: { over: 1m, staged: 1m }, "
+        + "restarts: { every: 3m } }";
 
-    [TestCase(Slow, @"(?<=stalled for [^;]* in )\d(?= of 8)", "0", "wrong count of stalled runs")]
+    [TestCase(Offline + "sets: [{ name: alpha }, { name: beta, hotstuff-min-timeout: 4s }]",
+        @"(?<=stalled for [^;]* in )\d(?= of 8)", "0", "wrong count of stalled runs")]
     [TestCase(Slow, @"(?<=and by )\d", "9$&", "not the worst drift")]
     [TestCase(Late, @"(?<=ended (up to )?)\d", "9$&", "not the epoch's end")]
     [TestCase(Restarts, @"(?<=over |Within )\d", "9$&", "not the window")]
