@@ -19,8 +19,11 @@ internal sealed class LevelNames(ScenarioResult result)
     /// <summary>A set of a sweep of the environment by its levels, such as <c>offline nodes 3 + outage length 30s</c>.
     /// Null for other sets, whose names users choose among.</summary>
     public string? NameCell(string set) => result is { Curve: not null, AsksVerdict: false }
-        ? CurveLine.NameOf(result, set, _ => true).Replace(ArmLabels.NotInFlowGo, "")
+        ? CurveLine.NameOf(result, set, Varies).Replace(ArmLabels.NotInFlowGo, "")
         : null;
+
+    private bool Varies(FactorLevel level) =>
+        result.Levels.Any(other => other.Level.Factor == level.Factor && other.Level.Text != level.Text);
 
     /// <summary>For instance <c> from 10% up to 30% with hcu</c>. Null if a set is on no line, or the lines differ too
     /// much for one sentence.</summary>

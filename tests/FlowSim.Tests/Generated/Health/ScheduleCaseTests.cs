@@ -125,7 +125,7 @@ public sealed class ScheduleCaseTests
     public void The_healthy_level_of_a_testbed_has_no_problem() => Assert.That(
         Result($"{Testbed}; faults: [ {{ crash: {{ role: consensus, count: 1 }}, during: 0s.. }} ]; may-halt: true; "
             + "sweep: { faults.crash.count: [0, 2] }").Answer,
-        Does.Match("Finalization halted .* at .*2").And.Not.Contain("schedule"));
+        Does.Match("Finalization halted at .*2").And.Not.Contain("schedule"));
 
     [TestCase("parameters: { cruise-ctl-enabled: false }; duration: 70s")]
     [TestCase($"{Testbed}; parameters: {{ cruise-ctl-enabled: true, cruise-ctl-max-view-duration: 400ms }}")]

@@ -30,12 +30,14 @@ internal sealed class AnswerFigures(RenderedStudy study)
         .. study.Parts.Bounds.Select(row => row.Text),
     ];
 
-    /// <summary>Of the details' sentences, only a cost in blocks counts. Others may just repeat the Answer.</summary>
+    /// <summary>Of the details' sentences, only the findings and a cost in blocks count. Others may just repeat the
+    /// Answer.</summary>
     private string[] Detailed => field ??=
     [
         .. study.DetailBlocks.SelectMany(TextsOf), .. study.DetailCells.Select(cell => cell.Text),
         .. Pattern(@"\S+\s+more\s+blocks|Runs with node outages: .*")
             .Matches(study.Details.Split("\nDetails\n")[^1]).Select(one => one.Value),
+        .. study.Details.Replace("\n  ", " ").Split('\n').Where(line => line.Says("^(Warning|Note): ")),
     ];
 
     private Amount[] ShownAmounts => field ??= [.. Shown.SelectMany(AmountsIn)];

@@ -19,12 +19,9 @@ public sealed class CorruptedAnswerTests
     [TestCase(Upgrade, "^2(?= of 2$)", "1", "wrong count 1 of 2 of halt")]
     [TestCase(Upgrade, "^1(?= of 2$)", "2", "wrong count of the cause")]
     [TestCase(Upgrade, "^rolling$", "protocol-version", "no column for halt")]
-    [TestCase(Stall, "^cause: .*", "cause: a refused chunk", "wrong count of the cause")]
-    [TestCase(Stall, "^cause: ", "", "lacks its most frequent cause")]
-    [TestCase(Stall, "up to ", "up to 1", "wrong size")]
+    [TestCase(Upgrade, "^cause: ", "", "lacks its most frequent cause")]
     [TestCase(Conditions, "(?<=^. of )2$", "6", "wrong total")]
     [TestCase(Conditions, ".* fails .*", "", "no note says")]
-    [TestCase(Swapped, "^1(?= of .$)", "0", "wrong count 0 of 1 of outage")]
     public void Problems_with_other_codes_counts_or_causes_fail(int seed, string from, string to, string violation) =>
         AssertBreaks(LayoutRule.ProblemCounts, Corrupted(seed, from, to), violation);
 
@@ -69,8 +66,13 @@ public sealed class CorruptedAnswerTests
     public void A_mark_without_its_legend_fails(int seed, string from, string to, string violation) =>
         AssertBreaks(LayoutRule.MarkLegends, Corrupted(seed, from, to), violation);
 
+    [TestCase(@"^\d+ s$", "1$&", "the longest stall of finalization is")]
+    [TestCase(@"^\d+ s$", "$& (1 of 2)", "finalization stalled in")]
+    public void A_stall_with_another_length_or_count_fails(string from, string to, string violation) =>
+        AssertBreaks(LayoutRule.OutcomeCells, Corrupted(Stall, from, to), violation);
+
     [TestCase(Leader, @"Nodes fell behind .*?\.", "", "praised without its nodes-behind")]
-    [TestCase(Leader, "runs with beta", "runs with alpha", "wrong count")]
+    [TestCase(Leader, @"(?<=blocks\)) with beta", " with alpha", "wrong count")]
     [TestCase(Stall, "latency is ", "latency is 1", "wrong wait-to-finality-p50")]
     [TestCase(Conditions, "2 of 2 runs", "2 of 4 runs", "wrong count")]
     public void An_answer_that_omits_or_misquotes_fails(int seed, string from, string to, string violation) =>

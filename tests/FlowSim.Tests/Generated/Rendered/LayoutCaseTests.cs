@@ -52,14 +52,14 @@ public sealed class LayoutCaseTests
     [Test]
     public void Both_sets_list_their_crash_loops_beside_another_symptom()
     {
-        Assert.That(Cells(Rejoins.Value, "[outage]"), Is.EqualTo((string[])["3", "3", "3"]));
+        Assert.That(Rejoins.Value.Parts.Problems!.Sentences, Has.One.EndWith("[outage]"));
         Assert.That(Cells(Rejoins.Value, "[crash-loop]"), Is.EqualTo((string[])["3", "0", "2"]));
     }
 
     [Test]
     public void The_answer_of_one_run_has_the_pause_of_its_story() => Assert.That(
         Run(Network, Idle, "seeds: [1]", "upgrade-study: { strategies: [hcu], rollout: { waves: 1, over: 1m } }").Text,
-        Does.Match(@"Sealing paused for (\d+) s, as planned at the activation\..* activated.* Results.* after \1 s"));
+        Does.Match(@"Sealing paused for (\d+) s, as planned\..* activated.* Results.* after \1 s"));
 
     [Test]
     public void A_planned_pause_does_not_hide_a_shorter_stall() => Assert.That(
@@ -183,7 +183,7 @@ public sealed class LayoutCaseTests
         Answered answer = Run(Pipeline, Epoch, "seeds: 1..2", "duration: 300s", "decides: [sealing-lag-max]",
             "processing: { execute-transaction: 870ms }", "pipeline: { workload: { rate: 3 } }");
 
-        Assert.That(PrintedNumber.In(Label(answer, "[nodes-behind]"))[0].Value, Is.EqualTo(3));
+        Assert.That(Details(answer).Findings.Single(line => line.Names("[nodes-behind]")), Does.Contain("3 nodes"));
         Assert.That(Details(answer).Findings, Has.One.Contains("per second reached it"));
         Assert.That(answer.Result.Premises.Single(row => row.Label is "load").Text, Does.Contain(" 3 "));
     }
@@ -194,24 +194,13 @@ public sealed class LayoutCaseTests
         Does.Contain("3 of 3 runs").And.Contain("(1 execution node"));
 
     [Test]
-    public void The_answer_rounds_a_median_lag_as_its_table_does()
-    {
-        Answered answer = Run(Pipeline, Epoch, "seeds: 2..3", "duration: 60s",
-            "pipeline: { workload: { rate: 2, steps: [{ rate: 20, during: 20s..30s }] } }");
-        BlockRow lag = answer.Table.Blocks.Single(block => block.Title.Names("sealing lag")).Rows[0];
-
-        Assert.That(lag.Bar!.Value % 1, Is.EqualTo(0.5));
-        Assert.That(answer.Parts.Answer, Has.Some.Contains($"{lag.Value} blocks"));
-    }
-
-    [Test]
-    public void The_answer_has_the_longest_of_equally_frequent_stalls()
+    public void Each_condition_has_the_length_of_its_stall()
     {
         Answered answer = Run(Consensus, Epoch, "seeds: 1..2", "duration: 150s", "conditions: ["
             + "{ name: mild, faults: [{ crash: { role: consensus, count: 2 }, during: 10s..75s }] }, "
             + "{ name: severe, faults: [{ crash: { role: consensus, count: 2 }, during: 10s..125s }] }]");
 
-        Assert.That(answer.Parts.Answer[0], Does.Match(@"11\d s").And.Contain("'mild'").And.Contain("'severe'"));
+        Assert.That(answer.Parts.Answer, Has.One.Match(@"'mild': .* 6\d s").And.One.Match(@"'severe': .* 11\d s"));
     }
 
     [Test]

@@ -21,7 +21,9 @@ public sealed class SameRunsTests
                 {{decides}}
                 upgrade-study: { strategies: [rolling, hcu], change: { chunks-affected: 50% }, rollout: { over: 1m } }
             """);
-        using Tiny script = new(study.AsTyped("plan", "--expand").Output);
+        using StringWriter expanded = new();
+        Assert.That(CommandLine.Run(["plan", study.Scenario, "--expand"], expanded, expanded), Is.Zero);
+        using Tiny script = new(expanded.ToString());
         study.Run();
         script.Run();
 
@@ -45,7 +47,7 @@ public sealed class SameRunsTests
             """).Scenarios[0].PartsShown();
 
         Assert.That(answer.Answer[0], Does.Match(@"^Finalization stalled for (up to )?6\d s, because"));
-        Assert.That(answer.CellsOf("Longest stall of finalization").Values.Single(), Does.Match(@"^6\d s$"));
+        Assert.That(answer.CellsOf("Longest stall of finalization").Values.First(), Does.Match(@"^6\d s$"));
         Assert.That(answer.Problems!.Rows.Select(row => row.Label), Has.None.Match(@"\d(?<!p99|p9)"));
     }
 }

@@ -21,7 +21,7 @@ public sealed class CurveLevelTests
             Does.Contain("too short to judge the epoch schedule at 800ms.").And.Not.Contain("No level"));
 
         ScenarioResult longer = Run(Links, Sweep, NeededDuration.Of(brief)!.Trim('\''));
-        Assert.That(longer.Answer, Does.Match("^The epoch ran .* late .* at added link latency 800ms"));
+        Assert.That(longer.Answer, Does.Match("^The epoch ran .* late at added link latency 800ms"));
         Assert.That(NeededDuration.Of(longer), Is.Null);
     }
 

@@ -98,7 +98,7 @@ public sealed class CurveTests
         Assert.That(result.Contrasts.Select(one => result.LevelsOf(one.Set).Except(result.LevelsOf(one.Reference))),
             Is.Not.Empty.And.All.Empty);
         Assert.That(result.Claims.Select(one => one.Sentence),
-            Has.Some.Contains("halted in 1 of 1 run at every level of added link latency with rolling"));
+            Has.Some.Contains("halted at every level of added link latency with rolling"));
         Assert.That(new FigureCharts(result, null).Sweep[0].Levels.Select(level => level.Value).Distinct(),
             Is.EqualTo((double?[])[0, 0.05]));
     }
@@ -126,7 +126,7 @@ public sealed class CurveTests
         ScenarioResult result = Run(keys, "duration: 9m", "sweep: { crash.share: [0%, 20%] }",
             "faults: [{ crash: { role: consensus, share: 20% }, during: 1m..90s }]");
         IEnumerable<double> told = ResultText.Of(result).Claims
-            .Where(one => one.Section is Section.Verdict)
+            .Where(one => one.Section <= Section.Evidence)
             .SelectMany(one => one.Content.Figures).Select(one => one.Value);
         Assert.That(told, Is.EqualTo(Values("during").Concat(Values("after"))));
         Assert.That(new FigureCharts(result, null).Sweep.Select(chart => chart.Facets[0].Marks.Count()),

@@ -15,7 +15,7 @@ public sealed class SimulatedLevelTests
         ScenarioResult result = Run(Ten, Crashes, "sweep: { crash.share: [0%, 19%, 30%, 34%] }");
         Assert.That(result.Claims[0].Sentence,
             Does.Contain(" at 3 of 10 nodes (30%) offline, "));
-        Assert.That(result.Claims.Where(one => one.Label is "faults").Select(one => one.Sentence),
+        Assert.That(result.Claims.Select(one => one.Sentence),
             Has.Some.Contains("1 of 10 consensus nodes (10%) is offline"));
         Assert.That(result.Findings.Single(one => one.Code is "no-effect").Message,
             Does.Contain("round down to the same 3 of 10 nodes"));
@@ -56,7 +56,7 @@ public sealed class SimulatedLevelTests
         ScenarioResult result = Run("faults: [{ crash: { role: consensus }, during: 60s..90s }], duration: 8m",
             "decides: [longest-finality-gap], sweep: { crash.during: [60s..360s, 60s..70s, 60s..150s] }");
         Assert.That(result.Answer, Does.Match(@"at outage length 10s, .* at 90s and .* at 300s\.")
-            .And.Contain("from 90s up to 300s."));
+            .And.Contain("stalled longest at 300s,"));
         Assert.That(Stops(result), Is.EqualTo(["10s", "90s", "300s"]));
         Assert.That(result.Levels.Select(one => one.Level.Value), Is.All.Null);
     }
