@@ -54,7 +54,8 @@ internal sealed class TransactionHarm(TransactionAccount account)
         harmed.Count(record.At, isHarmed);
         failed.Count(record.At, hasFailed);
         refused.Count(record.At, record.Refusal is not null || fate is Fate.Refused);
-        unfinished.Count(record.At, took > (sealedAfter is null ? TransactionTimes.Horizon : TransactionTimes.Limit));
+        unfinished.Count(record.At,
+            hasFailed || took > (sealedAfter is null ? TransactionTimes.Horizon : TransactionTimes.Limit));
         if (isHarmed || sealedAfter is not null) decided++;
         if (isHarmed) unsealed++;
         if (isHarmed && sealedAfter is not null) sealedLate++;

@@ -22,7 +22,7 @@ internal static class BoundLines
     {
         BoundResult worst = Worst(alike);
         string evidence = BoundText.Evidence(worst), under = MetricFormatter.Under(worst.Condition, result);
-        string name = BoundText.Name(worst) + BoundText.When(worst) + Sets(result, alike);
+        string name = BoundText.Name(worst) + Sets(result, alike);
         bool areSame = alike.All(one => (BoundText.Evidence(one), one.Condition) == (evidence, worst.Condition));
         int conditions =
             result.Bounds.Count(one => (one.Key, one.Entry, one.Set) == (worst.Key, worst.Entry, worst.Set));

@@ -1,3 +1,5 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
@@ -32,7 +34,7 @@ internal static class NextSteps
                 yield return new("compare", "move the fault into a condition, to see the runs without it");
             string? differing = new OutcomeComparison(outcomes).DifferingMetric;
             if ((differing ?? result.DifferingMetrics().FirstOrDefault()) is { } metric)
-                yield return new("verdict", $"write 'decides: [{metric}]' in the scenario");
+                yield return new("verdict", $"write 'decides: [{ChooseDeciding(result, metric)}]' in the scenario");
         }
         else if (levels.Append(result).Select(Forecast).MaxBy(one => one?.Seeds ?? (one is null ? -1 : 0)) is { } open)
         {
@@ -97,4 +99,10 @@ internal static class NextSteps
         return told.IsOpenAndCensored ? "censored runs hide the size of the change"
             : Invariant($"a verdict would take over {SeedsNeeded.Most}");
     }
+
+    /// <summary>A plain latency would rank plans by the time after them, in which they are alike.</summary>
+    private static string ChooseDeciding(ScenarioResult result, string metric) =>
+        PeriodMetrics.IsLatency(metric) && SamplePeriods.All(result).Any(sample => sample.HasDuring)
+            ? PeriodMetrics.In(metric, Period.Worst).Name
+            : metric;
 }

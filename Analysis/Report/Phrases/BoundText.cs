@@ -18,7 +18,8 @@ internal static class BoundText
         "remove 'wait-for' or the cause of the lag, as the rollout waits for a node that falls further behind";
 
     /// <summary>For instance <c>expect halted ≤ 0%</c>.</summary>
-    public static string Name(BoundResult bound) => (bound.Key is BoundKey.Expect ? "expect " : "limit ") + bound.Bound;
+    public static string Name(BoundResult bound) =>
+        (bound.Key is BoundKey.Expect ? "expect " : "limit ") + bound.Bound + When(bound);
 
     /// <summary>The period of disturbed runs that decided, as in <c> in the worst two minutes</c>; empty for others.
     /// </summary>
@@ -27,10 +28,15 @@ internal static class BoundText
         Measurement[] runs = [.. bound.Check.Runs.Select(check => check.Run).OfType<Measurement>()];
         if (!Array.Exists(runs, run => run.IsDisturbed)) return "";
         if (bound.Check.Bound.Limit.IsOfWholeRun) return " over the whole run";
-        if (bound.Period is not { } period) return "";
-        bool isStandIn = period is Period.After
-            && Array.TrueForAll(runs, run => run.Periods?.Settling is not Settling.Settled);
-        return isStandIn ? " in the last two minutes" : $" {PeriodMetrics.When(period)}";
+        return bound.Period is { } period ? When(period, runs) : "";
+    }
+
+    /// <summary>The last two minutes stand in for the time after the recovery in a run that does not settle.</summary>
+    public static string When(Period period, Measurement[] runs)
+    {
+        int unsettled = runs.Count(run => run.Periods?.Settling is not Settling.Settled);
+        if (period is not Period.After || unsettled == 0) return $" {PeriodMetrics.When(period)}";
+        return unsettled == runs.Length ? " in the last two minutes" : " at the end of the runs";
     }
 
     /// <summary>The value behind a verdict. For an unknown one, also why, and how to get the value.</summary>

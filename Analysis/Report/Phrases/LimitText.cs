@@ -94,13 +94,23 @@ internal static class LimitText
         MetricFormatter format =
             new(limit.Quantity, [limit.Estimate is { Value: 0 } zero ? zero.High : limit.Estimate?.Value]);
         return $"{limit.Set} {(limit.State is LimitState.Broken ? "breaks" : "may break")} {limit.InPercent}"
-            + $"{MetricFormatter.Under(limit.Condition, result, limit.Metric)}: "
+            + $"{Scope(result, limit)}: "
             + (limit.Symptoms.Count > 0 ? SymptomText.Clauses(limit.Symptoms)
                 : limit is { State: LimitState.Broken, Estimate: null } ? BoundText.Reason(UnknownCause.ZeroReference)
                 : limit.Source?.Warnings is [var flaw, ..] ? flaw.Reason
                 : limit.Estimate is not { } value ? "not measured"
                 : format.Text(value) + (format.Interval(value) is { } interval ? Say($" ({interval})")
                     : value.Censoring is Bound.None ? "" : " (runs halted or ended first)")) + ".";
+    }
+
+    /// <summary>The period and the condition of a limit's value.</summary>
+    private static string Scope(ScenarioResult result, LimitResult limit)
+    {
+        BoundResult? byPeriod = result.Bounds.FirstOrDefault(bound =>
+            bound is { Key: BoundKey.Limits, Period: not null } && bound.Check.Bound.Limit == limit.Source?.Limit
+            && (bound.Set, bound.Condition) == (limit.Set, limit.Condition));
+        return byPeriod is null ? MetricFormatter.Under(limit.Condition, result, limit.Metric)
+            : BoundText.When(byPeriod) + MetricFormatter.Under(limit.Condition, result);
     }
 
     /// <summary>Whether a set meets the limits, as cell text.</summary>

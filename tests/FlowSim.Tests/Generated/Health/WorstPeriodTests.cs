@@ -1,3 +1,4 @@
+using FlowSim.Tests.Scenarios;
 using static System.FormattableString;
 using static FlowSim.Tests.Generated.LoadedNetwork;
 using RunPeriod = FlowSim.Analysis.Measures.Period;
@@ -38,6 +39,32 @@ public sealed class WorstPeriodTests
             + "cruise-ctl-fallback-proposal-duration: 1400ms } } ]").Bounds.Single();
         Assert.That((bound.Verdict, bound.Period, BoundText.When(bound)),
             Is.EqualTo((BoundVerdict.Missed, (RunPeriod?)RunPeriod.After, when)));
+    }
+
+    [Test]
+    public void Refusals_in_the_last_seconds_miss_a_bound_whose_message_names_the_period()
+    {
+        using Tiny tiny = new(Text(Quick, "duration: 4m", Expect("tx-unfinished", "5%"),
+            "faults: [ { crash: { role: collection }, during: 210s..230s } ]"));
+        (int code, _, string error) = tiny.AsTyped("run");
+        Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
+        Assert.That(error, Does.Contain("in the worst two minutes; expected at most 0.05"));
+    }
+
+    [Test]
+    public void The_sentence_on_a_broken_limit_names_the_period()
+    {
+        ScenarioResult result = OfConsensus(Stall, "duration: 5m", "seeds: 1..5",
+            Expect("wait-to-finality-p99", "10s").Replace("expect", "limits"));
+        Assert.That(LimitText.Sentence(result, result.Limits.Single()).Text, Does.Contain("in the worst two minutes:"));
+    }
+
+    [Test]
+    public void Next_recommends_the_worst_period_for_comparing_plans()
+    {
+        using Tiny tiny = new(Text(Consensus, "pipeline: ~", "processing: ~", "duration: 5m", "seeds: 1..3",
+            $"sets: [ {{ name: brief, {Stall.Replace("80s", "61s")} }}, {{ name: long, {Stall} }} ]"));
+        Assert.That(tiny.AsTyped("run").Output, Does.Match(@"decides: \[[\w-]+:worst\]"));
     }
 
     [Test]

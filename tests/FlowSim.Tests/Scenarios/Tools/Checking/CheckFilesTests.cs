@@ -53,7 +53,7 @@ public sealed class CheckFilesTests
         Assert.That(Json("moved").EnumerateArray().Select(figure => figure.GetProperty("metric").GetString()),
             Has.Member("local-timeouts"));
         Assert.That(Page, Does.Contain("""<p id="news" class="worse">Check of 2026-12-24: 2 of 4 runs differ """)
-            .And.Match("<ul id=\"changes\" data-opens=\"tiny\"><li>tiny, set slow: missed the expected "
+            .And.Match("<ul id=\"changes\" data-opens=\"tiny\"><li>tiny, set slow: did not meet the expected "
                 + "mean-view-time ≥ 0.5 ≤ 0.6 in \\d runs?</li>"
                 + "<li>s.yaml:14 is now &#39;hotstuff-min-timeout: 500ms&#39; \\(was &#39;hotstuff-min-timeout: "));
         JsonElement overview = Answers.Reported.Unpacked(Page.Split("id=\"check\">")[1].Split('<')[0]);
@@ -70,7 +70,7 @@ public sealed class CheckFilesTests
     {
         Edit("max: 1.5", "max: 0.6");
         Check();
-        Assert.That(Page, Does.Contain("data-opens=\"tiny\"><li>tiny, set slow: missed the expected "
+        Assert.That(Page, Does.Contain("data-opens=\"tiny\"><li>tiny, set slow: did not meet the expected "
             + "mean-view-time ≥ 0.5 ≤ 0.6 in 2 runs</li><li>s.yaml:16 is now &#39;- { metric: mean-view-time"));
     }
 

@@ -175,7 +175,7 @@ internal sealed class CheckTests : AcceptedNight
             (int code, _, string error) = Check();
             Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
             Assert.That(error, Does.Contain("expectation missed: mean-view-time of set slow, seed 1")
-                .And.Contain("missed the expected mean-view-time ≥ 0.5 ≤ 0.6 in 2 runs, not in the baseline"));
+                .And.Contain("did not meet the expected mean-view-time ≥ 0.5 ≤ 0.6 in 2 runs, not in the baseline"));
         }
 
         Check("--accept", "we know");
