@@ -15,10 +15,6 @@ internal enum DisturbanceKind : byte { Fault, LoadStep, LiveChange, Rollout, Res
 internal sealed record Disturbance(DisturbanceKind Kind, SimTime From, SimTime Until, bool IsOfConsensus)
 {
     public bool IsTemporary => Until > From;
-
-    /// <summary>Whether it harms for a time, as even a lasting fault does at its onset. Other instant changes may be
-    /// improvements, which must not be judged by the time before them.</summary>
-    public bool HasWorstPeriod => IsTemporary || Kind is DisturbanceKind.Fault;
 }
 
 /// <summary>How a run ends after its last disturbance. Records store the numbers.</summary>

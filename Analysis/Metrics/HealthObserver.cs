@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Causes;
+using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Specs;
 
@@ -91,13 +92,14 @@ internal sealed class HealthObserver : IMeter
                 offline.On(entry.Node.Index, entry.Notice, entry.At);
                 crashes.On(entry.Node.Index, entry.Notice);
                 pauses.On(entry.Node.Index, entry.Notice, entry.At);
-                scripts.On(entry.Notice, entry.At);
+                scripts.On(entry.Node.Index, entry.Notice, entry.At);
                 break;
         }
     }
 
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)
     {
+        if (Requirement.ScriptsOrUpgrade.IsMet(spec)) sheet.Put(DivergenceMetrics.ScriptsRefused, scripts.Refused);
     }
 
     /// <summary>Adds the health to the finished run's other measurements.</summary>

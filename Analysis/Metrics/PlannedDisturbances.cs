@@ -24,8 +24,6 @@ internal static class PlannedDisturbances
             spec => Array.TrueForAll(Of(spec), one => one.From > SimTime.Zero)),
         Period.During => new("a disturbance that ends, and not only an instant change",
             spec => spec.Upgrade is not null || Of(spec) is [] || Array.Exists(Of(spec), one => one.IsTemporary)),
-        Period.Worst => new("a fault, or a disturbance that ends", spec => spec.Upgrade is not null || Of(spec) is []
-            || Array.Exists(Of(spec), disturbance => disturbance.HasWorstPeriod)),
         _ => null,
     };
 

@@ -2,26 +2,77 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Counts clients' scripts by their time. One that fails in a planned pause is excused.</summary>
+/// <summary>Counts each of the clients' scripts once, by when it was sent.</summary>
+/// <remarks>The client of an offline access node sends its script again when the node is back. An answer does not name
+/// its script, so a node's answers go to its waiting clients in order.</remarks>
 internal sealed class ScriptFailures(PlannedPauses pauses)
 {
     private readonly TimedShares scripts = new();
+    private readonly Dictionary<int, Queue<(ClientCall Call, SimTime Sent)>> waitingByNode = [];
+    private readonly HashSet<ulong> waitingIds = [];
     private bool hasAny;
 
-    public void On(Notice notice, SimTime at)
+    /// <summary>The scripts that no node could execute, or that found their access node offline.</summary>
+    public long Refused { get; private set; }
+
+    public void On(int node, Notice notice, SimTime at)
     {
-        bool? hasFailed = notice switch
+        switch (notice)
         {
-            Notice.Unanswered { Call.IsScript: true } => true,
-            Notice.ScriptAnswered script => script.State is null,
-            Notice.ScriptExecuted script => script.Answer is null,
-            _ => null,
-        };
-        if (hasFailed is null) return;
-        hasAny = true;
-        scripts.Count(at, hasFailed.Value && pauses.Within(at, at + new SimDuration(1)) == SimDuration.Zero);
+            case Notice.Unanswered { Call: { IsScript: true } call } when waitingIds.Add(call.Id):
+                Refused++;
+                if (!waitingByNode.TryGetValue(node, out var waiting)) waitingByNode[node] = waiting = new();
+                waiting.Enqueue((call, at));
+                break;
+            case Notice.ScriptAnswered script:
+                Answer(node, at, hasFailed: script.State is null);
+                break;
+            case Notice.ScriptExecuted script:
+                Answer(node, at, hasFailed: script.Answer is null);
+                break;
+        }
     }
 
-    /// <summary>Null without scripts.</summary>
-    public LossWindow? FindWorst(SimTime end) => hasAny ? LossWindows.FindWorst(scripts, end) : null;
+    /// <summary>Counts the scripts that still wait, and finds the worst two minutes; null without scripts.</summary>
+    public LossWindow? FindWorst(SimTime end)
+    {
+        // The end of a run must not hide an outage, so these have less time than an answered script.
+        foreach ((_, SimTime sent) in waitingByNode.Values.SelectMany(waiting => waiting))
+            Count(sent, isHarmed: WaitsLonger(sent, end, TransactionTimes.Horizon));
+        waitingByNode.Clear();
+        return hasAny ? LossWindows.FindWorst(scripts, end) : null;
+    }
+
+    private void Answer(int node, SimTime now, bool hasFailed)
+    {
+        SimTime? waitedSince = TakeWaiting(node, now);
+        if (hasFailed && waitedSince is null) Refused++;
+        SimTime sent = waitedSince ?? now;
+        Count(sent, isHarmed: hasFailed ? !IsInPause(sent) : WaitsLonger(sent, now, TransactionTimes.Limit));
+    }
+
+    /// <summary>When a node's first client that has not given up sent its script; null if none waits.</summary>
+    private SimTime? TakeWaiting(int node, SimTime now)
+    {
+        if (!waitingByNode.TryGetValue(node, out var waiting)) return null;
+        while (waiting.TryDequeue(out var script))
+        {
+            waitingIds.Remove(script.Call.Id);
+            if (!script.Call.IsGivenUp(script.Sent, now)) return script.Sent;
+            Count(script.Sent, isHarmed: !IsInPause(script.Sent));
+        }
+
+        return null;
+    }
+
+    private void Count(SimTime sent, bool isHarmed)
+    {
+        hasAny = true;
+        scripts.Count(sent, isHarmed);
+    }
+
+    private bool IsInPause(SimTime at) => pauses.Within(at, at + new SimDuration(1)) > SimDuration.Zero;
+
+    private bool WaitsLonger(SimTime sent, SimTime now, SimDuration allowed) =>
+        now - sent > allowed && now - sent - pauses.Within(sent, now) > allowed;
 }

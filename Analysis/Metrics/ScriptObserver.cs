@@ -3,7 +3,7 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Counts failed scripts in a run without an upgrade, where the specified rules never change.</summary>
+/// <summary>Counts the incorrect answers to scripts in a run without an upgrade, where the specified rules never change.</summary>
 internal sealed class ScriptObserver : IMeter
 {
     public static readonly MeterKind Kind = new(
@@ -28,9 +28,6 @@ internal sealed class ScriptObserver : IMeter
                 for (int i = 0; i < result.Chunks.Count; i++) end = Next(end, result.Chunks[i].Content);
                 if (end != result.End) corrections[result.End] = end;
                 break;
-            case Notice.Unanswered { Call.IsScript: true } or Notice.ScriptAnswered { State: null }:
-                counts.Answered(null, null);
-                break;
             case Notice.ScriptAnswered { State: { } read }:
                 counts.Answered(read, Correct(read));
                 break;
@@ -40,11 +37,8 @@ internal sealed class ScriptObserver : IMeter
         }
     }
 
-    public void Report(MetricSheet sheet, SimTime end, RunResult? result)
-    {
-        sheet.Put(DivergenceMetrics.ScriptsRefused, counts.Refused);
+    public void Report(MetricSheet sheet, SimTime end, RunResult? result) =>
         sheet.Put(DivergenceMetrics.ScriptsWrong, counts.Wrong);
-    }
 
     private static Commitment Next(Commitment state, ulong content) =>
         Behaviour.Specified.Execute(default, state, content);

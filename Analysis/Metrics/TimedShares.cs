@@ -12,8 +12,10 @@ internal readonly record struct SecondRange(int From, int Until)
 
     /// <summary>All two-minute windows up to a second. Only whole ones count, as a longer run has all of those too.
     /// A shorter time is one window.</summary>
-    public static IEnumerable<SecondRange> ListWindows(int until) => until <= WindowLength ? [new(0, until)]
-        : Enumerable.Range(0, until - WindowLength + 1).Select(from => new SecondRange(from, from + WindowLength));
+    public static IEnumerable<SecondRange> ListWindows(int until, int first = 0) =>
+        until - first <= WindowLength ? [new(Math.Min(first, until), until)]
+            : Enumerable.Range(first, until - first - WindowLength + 1)
+                .Select(from => new SecondRange(from, from + WindowLength));
 
     public static int SecondOf(SimTime time) => (int)(time.Nanoseconds / SimDuration.NanosecondsPerSecond);
 }

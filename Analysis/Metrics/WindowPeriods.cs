@@ -9,10 +9,16 @@ internal sealed class WindowPeriods(Measurement run, RunPeriods periods, WaitLog
 {
     private readonly Dictionary<int, SecondRange[]> disturbedByEnd = [];
 
-    /// <summary>From the first disturbance to the end of the last recovery; null if none has a worst period.</summary>
-    private readonly Outage? disturbed = periods.Disturbances.FirstOrDefault(first => first.HasWorstPeriod) is { } found
-        ? new Outage(found.From, periods.Settling is Settling.Settled ? periods.AfterFrom : null)
-        : null;
+    /// <summary>A change of parameters or rules may be an improvement, which the time before it must not fail. Before
+    /// any other first disturbance, every window counts, or a harmless fault would hide an earlier random outage.
+    /// </summary>
+    private readonly int firstSecond = periods.Disturbances[0] is
+    { IsTemporary: false, Kind: DisturbanceKind.LiveChange or DisturbanceKind.Activation, From: var from }
+        ? SecondRange.SecondOf(from)
+        : 0;
+
+    /// <summary>The end of the recovery; null if the run does not settle.</summary>
+    private readonly SimTime? settledAt = periods.Settling is Settling.Settled ? periods.AfterFrom : null;
 
     private int EndSecond => SecondRange.SecondOf(periods.End);
 
@@ -32,7 +38,8 @@ internal sealed class WindowPeriods(Measurement run, RunPeriods periods, WaitLog
             : [.. MeasureLatencies(Period.After, ListLast), .. MeasureShares(ListLast)],
     };
 
-    private static SecondRange[] ListLast(int until) => [new(Math.Max(0, until - SecondRange.WindowLength), until)];
+    private SecondRange[] ListLast(int until) =>
+        [new(Math.Min(until, Math.Max(firstSecond, until - SecondRange.WindowLength)), until)];
 
     private SecondRange[] ListAfter(int until) =>
         periods.AfterFrom is { } from ? [new(SecondRange.SecondOf(from), until)] : [];
@@ -41,7 +48,7 @@ internal sealed class WindowPeriods(Measurement run, RunPeriods periods, WaitLog
     {
         if (disturbedByEnd.TryGetValue(until, out SecondRange[]? known)) return known;
         return disturbedByEnd[until] =
-            [.. SecondRange.ListWindows(until).Where(window => disturbed?.Overlaps(window.During) is true)];
+            [.. SecondRange.ListWindows(until, firstSecond).TakeWhile(window => !(window.During.From >= settledAt))];
     }
 
     /// <param name="listWindows">The windows among which the highest counts, given the last measured second.</param>

@@ -74,6 +74,8 @@ internal static class RedefinedMetrics
     {
         if (before.Digest != now.Digest) return false;
         if (metric == LossMetrics.Lost.Name) return IsAboveZero(PipelineMetrics.Refused);
+        // A script that failed again after its access node's return counted twice.
+        if (metric == DivergenceMetrics.ScriptsRefused.Name) return IsAboveZero(DivergenceMetrics.ScriptsRefused);
         return metric == HealthObserver.Symptoms.Name && (IsAboveZero(LossMetrics.Lost)
             || IsAboveZero(TransactionHarm.Slow) || IsAboveZero(DivergenceMetrics.ScriptsRefused));
 

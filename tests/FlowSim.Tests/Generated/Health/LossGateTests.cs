@@ -88,6 +88,26 @@ public sealed class LossGateTests
             Is.EqualTo(code is not ExitCode.Ok));
     }
 
+    [TestCase("crash: { role: access }, during: 60s..100s", 0), TestCase("crash: { role: access }, during: 60s..4m", 1)]
+    public void A_script_that_waits_for_its_access_node_is_harmed_only_after_two_minutes(string fault, int symptoms)
+    {
+        Measurement run = Measured(Quick, Load("rate: 1, scripts: 1"), "duration: 6m", $"faults: [ {{ {fault} }} ]");
+        Assert.That(Symptoms.Of(run).Count(one => one.Kind is SymptomKind.FailedScripts), Is.EqualTo(symptoms));
+    }
+
+    [Test]
+    public void The_scripts_of_a_spork_s_pause_count_once_and_are_excused()
+    {
+        Measurement run = Measured(Quick, Load("rate: 1, scripts: 1, arrivals: constant"), "duration: 6m",
+            "epoch: { views: 3000, target-view-time: 800ms }",
+            "protocol: { staking-views: 2900, dkg-phase-views: 20, safety-threshold: 20, extension-views: 100 }",
+            "upgrade: { images: [ { name: old, version: 0.41.0 }, { name: new, version: 0.42.0 } ], "
+            + "strategy: { name: spork, image: new, at: 60s, preparation: 100s }, "
+            + "operators: { downtime: 10s, swap-delay: 5s } }");
+        Assert.That(run["scripts-refused"], Is.InRange(100, 120));
+        Assert.That(run["symptoms"], Is.Zero);
+    }
+
     [Test, Long]
     public void A_rollout_that_a_deciding_latency_lengthens_still_fails()
     {

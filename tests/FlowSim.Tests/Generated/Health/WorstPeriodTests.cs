@@ -31,14 +31,38 @@ public sealed class WorstPeriodTests
     }
 
     /// <remarks>The first run ends 50 s after the change.</remarks>
-    [TestCase("1000s", " in the last two minutes"), TestCase("25m", " after the recovery")]
-    public void A_lasting_change_is_judged_after_it_also_if_the_run_does_not_settle(string duration, string when)
+    [TestCase("1000s"), TestCase("25m")]
+    public void A_lasting_change_is_judged_only_after_it_also_if_the_run_does_not_settle(string duration)
     {
-        BoundResult bound = OfConsensus($"duration: {duration}", Expect("wait-to-finality-p99", "5s"),
-            "set-config: [ { at: 950s, values: { cruise-ctl-enabled: false, "
-            + "cruise-ctl-fallback-proposal-duration: 1400ms } } ]").Bounds.Single();
-        Assert.That((bound.Verdict, bound.Period, BoundText.When(bound)),
-            Is.EqualTo((BoundVerdict.Missed, (RunPeriod?)RunPeriod.After, when)));
+        const string Slow = "cruise-ctl-fallback-proposal-duration: 1400ms";
+        const string Change = "set-config: [ { at: 950s, values: { cruise-ctl-fallback-proposal-duration: ";
+        Assert.That(Judge(Slow.Replace("1400", "500"), $"{Change}1400ms }} }} ]"), Is.EqualTo(BoundVerdict.Missed));
+        Assert.That(Judge(Slow, $"{Change}500ms }} }} ]"), Is.EqualTo(BoundVerdict.Met));
+
+        BoundVerdict Judge(string first, string change) => OfConsensus($"duration: {duration}", change,
+            $"sets: [ {{ name: own, cruise-ctl-enabled: false, {first} }} ]", Expect("wait-to-finality-p50", "4s"))
+            .Bounds.Single().Verdict;
+    }
+
+    [TestCase("3m"), TestCase("20m")]
+    public void A_change_that_is_undone_misses_a_bound_in_a_run_of_any_length(string duration)
+    {
+        ScenarioResult result = OfConsensus($"duration: {duration}", Expect("wait-to-finality-p90", "4s"),
+            "set-config: [ { at: 60s, values: { cruise-ctl-enabled: false, "
+            + "cruise-ctl-fallback-proposal-duration: 1400ms } }, "
+            + "{ at: 110s, values: { cruise-ctl-fallback-proposal-duration: 500ms } } ]");
+        Assert.That(result.Bounds.Single().Verdict, Is.EqualTo(BoundVerdict.Missed));
+    }
+
+    [Test]
+    public void A_late_harmless_fault_hides_no_earlier_random_outage()
+    {
+        ScenarioResult result = OfConsensus(
+            "nodes: { consensus: 4, collection: 0, execution: 0, verification: 0, access: 0 }", "duration: 20m",
+            "outages: { of: { role: consensus }, every: 15m, for: 90s }", "seeds: [4]",
+            Expect("wait-to-finality-p99", "12s"), "sets: [ { name: plain }, { name: added, faults: "
+            + "[ { clock-skew: 1ms, of: { role: consensus, count: 1 }, during: 1100s..1101s } ] } ]");
+        Assert.That(result.Bounds.Select(bound => bound.Verdict), Is.All.EqualTo(BoundVerdict.Missed));
     }
 
     [Test]

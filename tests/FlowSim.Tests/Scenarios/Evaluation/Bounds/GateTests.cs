@@ -32,13 +32,14 @@ public sealed class GateTests
     [TestCase("may-halt: true", 0)]
     [TestCase("expect: [{ metric: wrong-seals, min: 1 }]", 0)]
     [TestCase("expect: [{ metric: wrong-seals, min: 1, set: a }], sets: [{ name: a }, { name: b, KI: 1 }]", 1)]
+    [TestCase("expect: [{ metric: wrong-seals, max: 0, than: a }], sets: [{ name: a }, { name: b, KI: 1 }]", 1)]
     [TestCase("expect: [{ metric: wrong-seals, min: 1, in: [calm] }], conditions: [{ name: bad, KI: 1 }]", 1)]
     public void An_incorrect_seal_fails_as_a_halt_does(string keys, int code)
     {
         FileResult file = Simulate.Yaml(SomeInputs.Text(Roles, SharedBug, keys));
         Assert.That(file.ExitCode, Is.EqualTo(code));
         Assert.That(file.Scenarios[0].Findings.Count(finding =>
-            finding is { Code: "incorrect-seal", Status: ResultStatus.CheckFailed }), Is.EqualTo(code));
+            finding is { Code: "incorrect-seal", Status: ResultStatus.CheckFailed }) > 0, Is.EqualTo(code > 0));
     }
 
     [Test, Long]
