@@ -3,7 +3,7 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Counts the incorrect answers to scripts in a run without an upgrade, where the specified rules never change.</summary>
+/// <summary>Counts incorrect scripts in a run without an upgrade, where the specified rules never change.</summary>
 internal sealed class ScriptObserver : IMeter
 {
     public static readonly MeterKind Kind = new(

@@ -47,7 +47,7 @@ public sealed class WorstPeriodTests
     [TestCase("3m"), TestCase("20m")]
     public void A_change_that_is_undone_misses_a_bound_in_a_run_of_any_length(string duration)
     {
-        ScenarioResult result = OfConsensus($"duration: {duration}", Expect("wait-to-finality-p90", "4s"),
+        ScenarioResult result = OfConsensus($"duration: {duration}", Expect("wait-to-finality-p99", "4.5s"),
             "set-config: [ { at: 60s, values: { cruise-ctl-enabled: false, "
             + "cruise-ctl-fallback-proposal-duration: 1400ms } }, "
             + "{ at: 110s, values: { cruise-ctl-fallback-proposal-duration: 500ms } } ]");
@@ -87,7 +87,8 @@ public sealed class WorstPeriodTests
     public void Next_recommends_the_worst_period_for_comparing_plans()
     {
         using Tiny tiny = new(Text(Consensus, "pipeline: ~", "processing: ~", "duration: 5m", "seeds: 1..3",
-            $"sets: [ {{ name: brief, {Stall.Replace("80s", "61s")} }}, {{ name: long, {Stall} }} ]"));
+            "sets: [ { name: mild, faults: [ { slow-link: { extra: 10ms }, during: 1m..3m } ] }, "
+            + "{ name: slow, faults: [ { slow-link: { extra: 350ms }, during: 1m..3m } ] } ]"));
         Assert.That(tiny.AsTyped("run").Output, Does.Match(@"decides: \[[\w-]+:worst\]"));
     }
 
@@ -131,7 +132,7 @@ public sealed class WorstPeriodTests
         Assert.That(result.Bounds.Select(bound => bound.Verdict),
             Is.EqualTo([BoundVerdict.Missed, BoundVerdict.Missed, BoundVerdict.Met]));
         Assert.That(result.Bounds.Select(bound => bound.Period), Is.All.EqualTo(RunPeriod.Worst));
-        Assert.That(ResultText.WithAnswer(result).Answer, Has.Some.Contains("worst two minutes are compared"));
+        Assert.That(ResultText.WithAnswer(result).Answer, Does.Contain("worst two minutes are compared"));
     }
 
     [Test]

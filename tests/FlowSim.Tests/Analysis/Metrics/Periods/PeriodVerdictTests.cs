@@ -136,7 +136,7 @@ public sealed class PeriodVerdictTests
         Criteria criteria = Criteria.Usual.Deciding;
         Audit divided = Audit.Of(runs, criteria, studies: 2, mostSeeds: 5);
         Audit pooled = Audit.Of([.. runs.Select(run => run with { Periods = null })], criteria, 2, 5);
-        // Four latencies in two periods and the recovery's length, for each set and for their difference.
-        Assert.That(divided.Coverages[0].Printed - pooled.Coverages[0].Printed, Is.EqualTo((4 * 2 + 1) * 3));
+        // Four latencies in three periods and the recovery's length, for each set and for their difference.
+        Assert.That(divided.Coverages[0].Printed - pooled.Coverages[0].Printed, Is.EqualTo((4 * 3 + 1) * 3));
     }
 }

@@ -104,7 +104,8 @@ public sealed class BoundPropertyTests
         Assert.That(job.CheckedBounds().Fields(fields), Is.EqualTo(bounds.Fields(fields)));
         foreach (string report in (string[])[summary, job.JUnit().Descendants("system-out").Single().Value])
         {
-            IEnumerable<string> told = Regex.Matches(report, "(met|missed|unknown): (?:expect|limit) (.+?): ")
+            IEnumerable<string> told = Regex.Matches(report, "(met|missed|unknown): (?:expect|limit) (.+?)"
+                    + "(?: in the (?:worst|last) two minutes| after the recovery| at the end of the runs)?: ")
                 .Select(line => $"{line.Groups[1].Value} {line.Groups[2].Value}");
             Assert.That(told, Is.EquivalentTo(bounds.Fields("verdict", "bound")));
         }

@@ -57,7 +57,8 @@ public sealed class PairedBoundTests
         Assert.That(output, Does.Contain("set slow: missed: expect change").And.Contain("no findings"));
     }
 
-    [TestCase("", "calm met")]
+    [TestCase("", "calm met,bad missed")]
+    [TestCase(", in: [calm]", "calm met")]
     [TestCase(", in: [bad]", "bad missed")]
     [TestCase(", in: all", "calm met,bad missed")]
     [Long]
@@ -66,7 +67,7 @@ public sealed class PairedBoundTests
         using Tiny job = Job.Of(Job.Committee, "seeds: [1]", "duration: 1m",
             "conditions: [ { name: bad, faults: [ { crash: { count: 1 }, during: 0s.. } ] } ]",
             $"expect: [ {{ metric: lost-views, max: 50{where} }} ]");
-        Assert.That(job.Run().Code, Is.EqualTo(where is "" ? 0 : 1));
+        Assert.That(job.Run().Code, Is.EqualTo(expected is "calm met" ? 0 : 1));
         Assert.That(job.Bounds().Fields("condition", "verdict"), Is.EqualTo(expected.Split(',')));
         job.Call("check");
         Assert.That(job.CheckedBounds().Fields("verdict"), Is.EqualTo(job.Bounds().Fields("verdict")));

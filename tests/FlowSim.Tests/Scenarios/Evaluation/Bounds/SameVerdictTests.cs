@@ -78,12 +78,12 @@ public sealed class SameVerdictTests
     }
 
     [Test]
-    public void A_selected_condition_keeps_the_gate_except_in_a_check()
+    public void A_selected_condition_keeps_the_gate_in_every_command()
     {
         using Tiny job = Job.Of(Job.Committee, "seeds: [1]", "duration: 30s", "warmup-views: 5", SlowLinks,
             "sets: [ { name: a }, { name: b, KI: 0.06 } ]", "expect: [ { metric: finality-p50, max: 2.2s } ]");
         string[] slow = ["--scenario", "tiny@slow"];
-        Assert.That(job.AsTyped("run").Code, Is.Zero, "the whole scenario judges only its base case");
+        Assert.That(job.AsTyped("run").Code, Is.EqualTo(1));
 
         string[][] commands = [["run"], ["compare"], ["run", "--seed", "5"]];
         foreach (string[] command in commands)
@@ -97,7 +97,7 @@ public sealed class SameVerdictTests
 
         job.Call("check", "--accept", "first");
         Assert.That(job.Call("check", slow).Code, Is.Zero);
-        Assert.That(job.CheckedBounds(), Is.Empty);
+        Assert.That(job.CheckedBounds().Fields("verdict"), Is.EqualTo(["missed", "missed"]));
     }
 
     private static string Rollout(string set, string from) => $"{{ name: {set}, upgrade: {{ rollouts: "
