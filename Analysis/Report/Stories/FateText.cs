@@ -98,11 +98,12 @@ internal sealed class FateText
         return Most == 1 ? $"one {kind}node" : (isFixed ? "" : "up to ") + Count(Most, $"{kind}node");
     }
 
-    /// <summary>Random events have no time to tell, and a node that follows the chain from the start has no return.
-    /// </summary>
+    /// <summary>Random events have no time to tell, and a node that follows the chain from the start has no return. One
+    /// that diverged while it awaited its operator did not do so by returning.</summary>
     private Prose? Return()
     {
         if (First.IsRandom || !(First.BackAt > SimTime.Zero)) return null;
+        if (all.Any(own => own.Fate.EndedAt < own.Fate.BackAt)) return null;
         string verb = First.Kind switch
         {
             FateKind.Joining => "bootstrapped",

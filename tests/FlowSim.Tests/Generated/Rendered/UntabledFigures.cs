@@ -19,7 +19,8 @@ internal sealed class UntabledFigures(RenderedStudy study)
 
     private const string Amount = $"(?<amount>{Numeric}{Time})";
 
-    private const string Stall = "(?<stage>collection|finalization|execution|sealing) (?<verb>stalled|paused as planned) "
+    private const string Stall =
+        "(?<stage>collection|finalization|execution|sealing) (?<verb>stalled|paused as planned) "
         + $@"for [\w .]*?{Amount}( or more)? in (?<n>\d+) of (?<m>\d+) runs";
 
     private readonly StudyData data = study.Data;

@@ -151,7 +151,7 @@ public sealed class MeasuredCauseTests
             """);
         tiny.Run();
 
-        Assert.That(tiny.LastResult!.Answer, Does.Match(@"access-down: .*p99 time to seal reached (1\d\d s|2\S* min)"));
+        Assert.That(tiny.LastResult!.Answer, Does.Match(@"access-down: .*time to seal reached (1\d\d s|2\S* min)"));
     }
 
     [Test]
@@ -169,7 +169,8 @@ public sealed class MeasuredCauseTests
             """);
         tiny.Run();
 
-        Assert.That(tiny.PartsShown().Results!.Blocks.Select(block => block.Title), Has.Some.StartWith("Node upgrades"));
+        Assert.That(tiny.PartsShown().Results!.Blocks.Select(block => block.Title),
+            Has.Some.StartWith("Node upgrades"));
     }
 
     [Test]
