@@ -31,7 +31,10 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
         MeasureFacts measures = new(outcomes.Result, effects);
         Fact[] values = [.. measures.ListMeasures()], steps = [.. measures.ListSteps()];
         Fact[] changes = [.. values.Concat(steps).Where(fact => HasChanged(fact, [.. values, .. steps]))];
-        Fact[] kept = [.. steps.Except(changes).Where(step => step.Scope == set.Scope && step.Size is null)];
+
+        // Beside an effect, a reader wonders whether the plan still went through.
+        Fact[] kept = [.. steps.Except(changes)
+            .Where(step => step.Scope == set.Scope && (step.Size is null || effects is not []))];
         Fact[] fates = [.. FateFacts.List(outcomes.Result).Where(fate => fate.Scope == set.Scope)];
         if (effects.Concat(shared).Any(fact => fact.IsFatal))
             (effects, shared, fates, changes, kept) =
@@ -45,8 +48,8 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
         foreach (Fact change in changes) yield return Tell(change, FindCounterpart(change, [.. values, .. steps]));
         foreach (Fact step in kept) yield return Tell(step, null);
         foreach (Fact avoided in ControlHarms.Where(fact => fact.IsFatal
-            && !effects.Concat(shared).Any(own => own.Label == fact.Label)))
-            yield return $"Only {Without}, {lines.Tell([avoided])}.";
+            && !effects.Concat(shared).Any(own => own.Topic == fact.Topic)))
+            yield return $"Only without {NameMishaps()}, {lines.Tell([avoided])}.";
         if (!failsAnyway) yield return TellShared(shared);
     }
 
@@ -58,12 +61,19 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
             .Where(fact => fact.Scope == set.Scope && IsShared(fact) == areShared),
     ];
 
-    private Fact? FindCounterpart(Fact fact, Fact[] among) =>
-        Array.Find(among, other => other.Scope == control.Scope && other.Label == fact.Label);
+    /// <summary>All stalls have one topic, but each stage is compared with itself.</summary>
+    private Fact? FindCounterpart(Fact fact, Fact[] among) => Array.Find(among, other => other.Scope == control.Scope
+        && (fact.IsFatal ? other.Topic == fact.Topic : other.Label == fact.Label));
 
-    /// <summary>Which runs have a lesser harm is much a matter of chance, but each halt or divergence counts.</summary>
-    private bool IsShared(Fact harm) => FindCounterpart(harm, ControlHarms) is { } other && HaveOneSize(harm, other)
-        && Math.Abs(harm.Count!.Share - other.Count!.Share) <= (harm.IsFatal ? 0 : 0.5);
+    /// <summary>Which runs have a lesser harm is much a matter of chance, but each halt or divergence counts. One that
+    /// is graver in the control is no effect of the mishaps either.</summary>
+    private bool IsShared(Fact harm)
+    {
+        if (FindCounterpart(harm, ControlHarms) is not { } other || other.Label != harm.Label) return false;
+        double moreRuns = harm.Count!.Share - other.Count!.Share;
+        if (!harm.IsFatal) return HaveOneSize(harm, other) && Math.Abs(moreRuns) <= 0.5;
+        return moreRuns == 0 && (HaveOneSize(harm, other) || harm.Size?.Value < other.Size?.Value);
+    }
 
     private static bool HaveOneSize(Fact harm, Fact other) =>
         Fact.Graded([harm, other], HarmFacts.FactorOf(harm.Rank)).All(fact => fact.Grade == 0);
@@ -81,7 +91,12 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
             { Size: { } size } => size.Alone().Words,
             _ => null,
         };
-        return Capitalized(lines.Tell([fact], value is null ? null : Prose.Say($" ({value} {Without})"))) + ".";
+        if (value is null) return Capitalized(lines.Tell([fact])) + ".";
+
+        // The fact may have its own parenthesis.
+        string own = fact.Sequel is [' ', '(', .. var aside, ')'] ? $"{aside}; " : "";
+        if (own is not "") fact = fact with { Sequel = "" };
+        return Capitalized(lines.Tell([fact], Prose.Say($" ({own}{value} {Without})"))) + ".";
     }
 
     private Prose TellNoEffect()

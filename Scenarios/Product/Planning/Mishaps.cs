@@ -14,7 +14,7 @@ internal static class Mishaps
     private static readonly Rule[] Rules =
     [
         new(Mishap.Faults, spec => spec.LinkFaults.Count + spec.NodeFaults.Count > 0,
-            spec => spec with { LinkFaults = [], NodeFaults = [] }),
+            spec => spec with { LinkFaults = [], NodeFaults = [], Protocol = WithoutRecovery(spec.Protocol) }),
         new(Mishap.Outages, spec => spec.Outages is not null, spec => spec with { Outages = null }),
         new(Mishap.ByzantineNodes, spec => spec.Liars is not [], spec => spec with { Liars = [] }),
         new(Mishap.DeviatingNodes, spec => spec.Pipeline?.Deviations is [_, ..],
@@ -97,6 +97,16 @@ internal static class Mishaps
 
         NodeSet Follow(NodeSet nodes) => new(spec.Nodes.Count, Enumerable.Range(0, spec.Nodes.Count)
             .Where(node => nodes.Contains(peers.GetValueOrDefault(node, node))));
+    }
+
+    /// <summary>A scripted recovery answers the fallback mode that a fault causes, and would harm a healthy network.
+    /// </summary>
+    private static ProtocolSpec? WithoutRecovery(ProtocolSpec? protocol)
+    {
+        if (protocol is not { BeginsInFallback: false } || !protocol.Governance.Any(Recovers)) return protocol;
+        return protocol with { Governance = [.. protocol.Governance.Where(act => !Recovers(act))] };
+
+        static bool Recovers(GovernanceAct act) => act.Call is ContractCall.Recover or ContractCall.RecoverEpoch;
     }
 
     private static bool Joins(NodeSpec node) => node.FirstEpoch is > 0 and < Never;

@@ -13,7 +13,7 @@ internal sealed class OutcomeCells(RenderedStudy study)
     ];
 
     private readonly StudyData data = study.Data;
-    private readonly KeyTable table = ProblemCounts.Upright(study.Parts.Problems!);
+    private readonly KeyTable table = ProblemCounts.OfSets(study.Parts.Problems!);
 
     public IEnumerable<string> Violations()
     {

@@ -12,7 +12,7 @@ internal sealed class ProblemCounts(RenderedStudy study)
     private const string Late = "^After the counted period";
 
     private readonly StudyData data = study.Data;
-    private readonly KeyTable table = Upright(study.Parts.Problems!);
+    private readonly KeyTable table = OfSets(study.Parts.Problems!);
 
     public static bool IsOutcome(string label) =>
         CodeIn(label) is not "" || label.Says("^(Longest|Median|Planned|Slow|Refused|Lost) ")
@@ -35,6 +35,20 @@ internal sealed class ProblemCounts(RenderedStudy study)
             Columns = [.. table.Rows.Select(row => row.Label is ['+', ..] ? new(row.Group + row.Label) : row)
                 .Select((row, i) => new KeyColumn(row.Label, [.. table.Columns.Select(column => column.Cells[i])])
                 { Group = row.Group })],
+        };
+    }
+
+    /// <summary>The table without a control's column, and without the findings that only the control has. No data file
+    /// has its runs, so <see cref="ControlPropertyTests"/> checks it.</summary>
+    public static KeyTable OfSets(KeyTable table)
+    {
+        if (table.Columns is not [{ Heading: "as written" } own, _]) return Upright(table);
+        int[] rows = [.. Enumerable.Range(0, table.Rows.Count).Where(row =>
+            !own.Cells[Enumerable.Range(0, row + 1).Last(above => !table.Rows[above].IsPart)].Text.Says("^0 of"))];
+        return table with
+        {
+            Rows = [.. rows.Select(row => table.Rows[row])],
+            Columns = [new KeyColumn("", [.. rows.Select(row => own.Cells[row])])],
         };
     }
 

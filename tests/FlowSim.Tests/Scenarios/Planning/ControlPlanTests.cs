@@ -23,6 +23,16 @@ public sealed class ControlPlanTests
         Assert.That(control.Id, Is.EqualTo(Ids(Roles, "warmup-views: 5").Single()));
     }
 
+    [Test]
+    public void A_recovery_goes_with_its_fault()
+    {
+        PlannedRun run = Runs(Roles, Outage, "epoch: { views: 400, target-view-time: 800ms }",
+            "protocol: { staking-views: 60, dkg-phase-views: 60, safety-threshold: 20, extension-views: 200, "
+            + "governance: [{ at: 30s, recover: {} }] }").Single();
+        Assert.That((run.Spec.Protocol!.Governance.Count, Controls.Of(run).Spec.Protocol!.Governance.Count),
+            Is.EqualTo((1, 0)));
+    }
+
     [TestCase("")]
     [TestCase($"{Outage}, sets: [{{ name: a }}, {{ name: b, KI: 1 }}]")]
     [TestCase($"{Outage}, conditions: [{{ name: far, KI: 1 }}]")]

@@ -42,6 +42,20 @@ public sealed class ControlAnswerTests
         Does.StartWith("With or without faults, sealing halted").And.Not.Contain("No clear harm"));
 
     [Test]
+    public void A_study_has_the_answer_of_its_expansion()
+    {
+        string text = Text(Roles, "upgrade-study: { strategies: [hcu], change: { chunks-affected: 100% }, "
+            + "drain: { window: 10s }, early: { execution: 1 }, rollout: { roles: execution-and-verification } }");
+        var study = ScenarioFile.Of("s.yaml", text);
+        ScenarioResult[] both = [.. ((string[])[text, ExpandedFile.TextOf(study, study.Scenarios)])
+            .Select(yaml => Simulate.Yaml(yaml).Scenarios[0])];
+        Assert.That(both.Select(result => result.Answer.Split('\n')[0]),
+            Is.All.EqualTo("Nodes diverged (1 of 3 execution nodes)."));
+        Assert.That(both.Select(result => ResultText.Of(result).Parts.Problems!.Columns[^1].Heading),
+            Is.All.EqualTo("without early nodes"));
+    }
+
+    [Test]
     public void The_table_has_its_column_whose_cells_open_no_run()
     {
         using Tiny job = new(Text(Roles, Rollout, Harmless));
