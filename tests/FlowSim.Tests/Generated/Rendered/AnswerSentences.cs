@@ -89,12 +89,15 @@ internal sealed class AnswerSentences(RenderedStudy study)
     private IEnumerable<string> Counts() =>
         from sentence in Unlisted
         where sentence.Says(@"of \d+ runs?\b") && !sentence.Says(@"runs at ") && !RenderedStudy.TellsShortStalls(sentence)
-        from harm in KnownHarm.All.Where(one => sentence.Says(one.Words)).Take(1)
+        let ofLine = Pattern("^[^:;]+(?=: )").Match(sentence).Value
         from clause in sentence.Split("; ")
         where !clause.Says("at best")
+        // Each clause of a set's line has its own outcome.
+        from harm in KnownHarm.All.Where(one => (ofLine is "" ? sentence : clause).Says(one.Words)).Take(1)
         from count in Pattern(Count).Matches(clause)
         where !count.Value.Says("with the others")
-        from sample in data.NamedBy(count.Groups["sets"].Value, ConditionIn(clause), clause[..count.Index], "base case")
+        from sample in data.NamedBy(
+            count.Groups["sets"].Value, ConditionIn(clause), clause[..count.Index], ofLine, "base case")
         where !IsCounted(count, sample, harm.Code)
         select $"wrong count for {sample.Scope}: {sentence}";
 
