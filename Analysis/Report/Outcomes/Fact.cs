@@ -48,6 +48,9 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], Prose
     /// <summary>Whether it is about nodes that the file singles out, and so is told even beside a fatal harm.</summary>
     public bool IsAsked { get; init; }
 
+    /// <summary>Whether it only says that nodes came back as the file has it, and caught up within a minute.</summary>
+    public bool IsQuickReturn { get; init; }
+
     /// <summary>Whether it is a step of the plan, such as the activation.</summary>
     public bool IsStep { get; init; }
 

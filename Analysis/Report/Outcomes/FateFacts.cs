@@ -56,6 +56,8 @@ internal static class FateFacts
             Runs = own.Runs == sample.Runs.Count ? "" : Invariant($" in {own.Runs} of {sample.Runs.Count} runs"),
             Metric = hasCaughtUp && own.LongestCatchUp is not null ? FateObserver.CatchUpTime.Name : null,
             IsAsked = !own.Key.IsRandom,
+            IsQuickReturn = hasCaughtUp && own.Key.Kind is FateKind.Offline or FateKind.CutOff
+                && own.LongestCatchUp < RunStall.Minute && own.Runs == sample.Runs.Count,
         };
     }
 }

@@ -15,6 +15,9 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
     /// <summary>Failed views and slow transactions are few, so their numbers vary much by chance.</summary>
     private const double CountFactor = 1.5;
 
+    /// <summary>Small healthy networks time out in about such a share of their views.</summary>
+    private const double UsualTimeouts = 0.2;
+
     /// <summary>The seconds that one unlucky view adds to a run's longest wait.</summary>
     private const double OneTimeout = 2;
 
@@ -137,7 +140,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             select new Fact(sample.Scope, "nodes timed out",
                 alike => Say($"nodes timed out in {Fact.Typical(alike)} of views"))
             { Size = share, Metric = Timeouts, IsMinor = true },
-            factor: 2, slack: LeastLostViews)];
+            factor: 2, slack: UsualTimeouts)];
         return Differ(timeouts) ? timeouts : [];
     }
 

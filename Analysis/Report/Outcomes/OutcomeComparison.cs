@@ -24,7 +24,12 @@ internal sealed class OutcomeComparison
         // If every set halts or diverges, its short stalls and its waits would only distract.
         bool areAllGrave = Scopes.All(scope => facts.Any(fact => fact.Scope == scope && fact.IsFatal));
         Common = [.. isCommon[true].Where(alike => !alike[0].IsMinor && !(areAllGrave && IsSlight(alike)))];
-        Differing = Array.FindAll(differing, fact => !fact.IsMinor || fact.Topic == differing[0].Topic);
+        QuickReturns = differing is [{ IsQuickReturn: false }, ..]
+            && facts.Where(fact => fact.IsAsked).All(fate => fate.IsQuickReturn)
+                ? Array.FindAll(differing, fact => fact.IsQuickReturn)
+                : [];
+        Differing =
+            [.. differing.Except(QuickReturns).Where(fact => !fact.IsMinor || fact.Topic == differing[0].Topic)];
     }
 
     /// <summary>The sets and conditions, in the file's order.</summary>
@@ -32,6 +37,9 @@ internal sealed class OutcomeComparison
 
     /// <summary>Groups of alike facts, each with one of every scope.</summary>
     public Fact[][] Common { get; }
+
+    /// <summary>The fates that one sentence tells, as all nodes soon caught up and something graver differs.</summary>
+    public Fact[] QuickReturns { get; }
 
     /// <summary>The other facts, the gravest first.</summary>
     public Fact[] Differing { get; }

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.MetricFormatter;
@@ -26,6 +27,8 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
             : [lines.Write() ?? (isOpen ? "No outcome differs clearly." : null),
                 .. TellCommon(comparison, lines, places)];
         foreach (Prose? sentence in told) yield return sentence;
+        if (comparison.QuickReturns is [_, ..] returns)
+            yield return $"Returning nodes caught up within {Fact.Peak(returns)}.";
         foreach (string metric in result.Divergence is null ? [] : result.Decides)
             yield return new ReadoutCounts(result, names).CalculatedRisk(metric);
         if (absences.List().ToArray() is [_, ..] absent) yield return $"{Capitalized(Strings.Listed(absent))}.";
@@ -41,11 +44,15 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
         // A topic that is told of one set is told of all, or it would seem to be that set's own.
         HashSet<string> topics = [.. problems.DistinctBy(fact => fact.Scope.Set).Concat(problems.Where(IsAlwaysTold))
             .Select(fact => fact.Topic)];
-        OutcomeComparison comparison = new(outcomes, Array.FindAll(problems, fact =>
-            topics.Contains(fact.Topic) && !IsCounted(fact)));
+        Fact[] told = [.. problems.Where(fact => topics.Contains(fact.Topic) && !IsCounted(fact))];
+        OutcomeComparison comparison = new(outcomes, told);
         Places places = new(result, new ReadoutNames(result, isMarked: false));
         SetLines lines = new(comparison, places, absences: null)
-        { MostLines = Strings.MostNamedSets, Favoured = favoured };
+        {
+            // A map's verdict and table already go cell by cell.
+            MostLines = result.Map is null ? Strings.MostNamedSets : 0,
+            Favoured = result.Map is null ? favoured : [],
+        };
         return [lines.Write(), .. TellCommon(comparison, lines, places)];
     }
 
@@ -66,8 +73,9 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
 
     private bool IsProblem(Fact fact) => fact.Finding switch
     {
-        // Once a stall is a symptom in any set, the shorter ones of the others belong beside it.
-        null => outcomes.All.Any(finding => finding.Rule.Rank is OutcomeRank.Stall),
+        // Once a stall is a symptom in any set, those of the others that come near it belong beside it.
+        null => fact.Size!.Value > RunStall.Minute / 2
+            && outcomes.All.Any(finding => finding.Rule.Rank is OutcomeRank.Stall),
         { Code: LossFindings.Code } => result.RareCause is null && result.Sets.Any(BearsOnVerdict),
         var finding => finding.Rule.Mention is not Mention.Never,
     };

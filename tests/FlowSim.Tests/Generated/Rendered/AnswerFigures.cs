@@ -72,13 +72,17 @@ internal sealed class AnswerFigures(RenderedStudy study)
     {
         string text = FiguresOf(sentence);
         IEnumerable<string> counts =
-            Pattern(Ratio).Matches(text).Where(one => !IsCounted(one) && !RenderedStudy.TellsShortStalls(sentence))
+            Pattern(Ratio).Matches(text).Where(one => !IsCounted(one) && !IsStallInAllRuns(one, sentence))
                 .Select(one => one.Value);
         IEnumerable<string> values = AmountsIn(Pattern(Ratio).Replace(text, ""))
             .Where(one => !ShownAmounts.Concat(DetailedAmounts).Any(one.Matches) && !IsInput(one))
             .Select(one => one.Text);
         return counts.Concat(values).Select(figure => $"'{figure}' is in no table: {sentence}");
     }
+
+    /// <summary>The cell of a stall counts its runs only if some lack it.</summary>
+    private bool IsStallInAllRuns(Match ratio, string sentence) => RenderedStudy.TellsShortStalls(sentence)
+        && ratio.Whole("n") == ratio.Whole("m") && NumbersOfRuns.Contains(ratio.Whole("m"));
 
     /// <summary>A table has both numbers together, or the count in a cell below its total. Problems omits zeros.
     /// </summary>

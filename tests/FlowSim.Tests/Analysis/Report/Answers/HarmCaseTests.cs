@@ -85,7 +85,7 @@ public sealed class HarmCaseTests
         Assert.That(result.Decision!.Ranking.Select(set => (set.Set, set.Harms.SingleOrDefault())),
             Is.EqualTo(new (string, string?)[] { ("half-second", "off-schedule"), ("shipped", null) }));
         Assert.That(result.Answer, Does.StartWith("half-second leads, but has a problem")
-            .And.Match("The epoch ran .* with half-second").And.Not.Contain("is best"));
+            .And.Match("The epoch (ran|ended) .* with half-second").And.Not.Contain("is best"));
         Assert.That(Finding(result, "off-schedule")!.Value, Is.InRange(16 / 250.0, 70 / 250.0));
     }
 

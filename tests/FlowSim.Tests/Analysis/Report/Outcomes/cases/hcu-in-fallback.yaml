@@ -1,6 +1,5 @@
-# opens: Epoch fallback mode began.* had not ended
-# says: Sealing paused for 4\d s
-# says: The upgrade activated
+# opens: Epoch fallback mode began.* did not end
+# says: sealing paused for (up to )?4\d s
 format: 2
 scenarios:
 - name: hcu-in-fallback

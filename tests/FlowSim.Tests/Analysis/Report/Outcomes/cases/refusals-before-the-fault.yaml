@@ -1,5 +1,5 @@
-# opens: \d+ of \d+ transactions were refused
-# says: \(median: 10 s\)
+# opens: No clear harm came from faults
+# says: Either way, up to \d+ of \d+ transactions per run were refused
 # never: from never
 format: 2
 scenarios:
