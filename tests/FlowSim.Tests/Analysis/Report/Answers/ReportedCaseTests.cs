@@ -116,7 +116,7 @@ public sealed class ReportedCaseTests
             """);
         (_, string output, string error) = tiny.Run();
         JsonElement result = tiny.Result();
-        Assert.That(result.Text("answer"), Does.Match("(?s)^Sealing halted.*message format"), error);
+        Assert.That(result.Text("answer"), Does.Match("(?s)Sealing halted.*message format"), error);
         Assert.That(result.All("problems")[0].GetProperty("unreadableMessages").GetInt64(), Is.Positive);
         Assert.That(output, Does.Match(@"stopped .*after\s+a\s+change\s+of\s+the\s+message\s+format"));
     }

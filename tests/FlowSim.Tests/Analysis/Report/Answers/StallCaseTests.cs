@@ -45,8 +45,8 @@ public sealed class StallCaseTests
         ScenarioResult result = Case("halted-without-symptom");
         Assert.That(result.Samples[0].Runs.Select(run => (run["halted"], run["symptoms"])), Is.All.EqualTo((1, 0)));
         string[] labels = result.PartsShown().LabelsOfProblem("halt");
-        Assert.That(labels[0], Does.Match("resumed|by itself").And.Match(@"\b4\d s"));
-        Assert.That(labels[1..], Is.EqualTo(["cause: a lost quorum"]));
+        Assert.That(labels[0], Does.Contain("stalled beyond the observed period"));
+        Assert.That(ResultText.Of(result).Conclusion, Does.Match(@"\b4\d s").And.Contain("quorum"));
     }
 
     [Test]
@@ -95,8 +95,8 @@ public sealed class StallCaseTests
 
     [Test]
     public void Transactions_that_are_sealed_late_are_called_late() => Assert.That(
-        Case("sealed-late").PartsShown().LabelsOfProblem("unsealed-transactions")[0],
-        Does.Contain("39% of transactions were sealed late").And.Not.Contain("not sealed"));
+        ResultText.Of(Case("sealed-late")).Conclusion,
+        Does.Match("39% of [^.]*sealed late").And.Not.Contain("not sealed"));
 
     [Test]
     public void A_compressed_halt_lasts_until_the_real_end_of_its_run()
@@ -151,8 +151,8 @@ public sealed class StallCaseTests
     {
         ScenarioResult result = Case("scripted-repair");
         double seconds = RunStalls.HaltOf(result.Samples[0].Runs[0])!.Length.Seconds.Value;
-        Assert.That(result.PartsShown().LabelsOfProblem("halt")[0],
-            Does.Contain("repaired").And.Contain($"{Figure.Duration(seconds)}"));
+        Assert.That(result.PartsShown().LabelsOfProblem("halt")[0], Does.Contain("repaired"));
+        Assert.That(ResultText.Of(result).Conclusion, Does.Contain($"{Figure.Duration(seconds)}"));
         Assert.That(PeriodText.Length(result.Divergence!), Is.EqualTo("10 min"));
     }
 

@@ -52,7 +52,7 @@ public sealed class SubjectTests
     {
         ScenarioResult result = Simulated(ByVersion + Same + Late + "sweep: { late: [20%, 60%] }", 1);
         Assert.That(ResultText.Of(result).Conclusion,
-            Does.Match("^Finalization stalled for .* 60%, because .* lost its quorum"));
+            Does.Match("60%: finalization stalled for .*, because .* lost its quorum"));
         Assert.That(Printed(result), Does.Not.Contain("halted runs").And.Not.Contain("More seeds"));
         Assert.That(((Curves)Overview.Of(result, null, []).Charts[0]).Title, Does.StartWith("Finalization stall"));
     }

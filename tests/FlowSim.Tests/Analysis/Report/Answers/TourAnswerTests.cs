@@ -25,8 +25,8 @@ public sealed class TourAnswerTests
         Assert.That(Regex.Count(answer, "operator actions"), Is.EqualTo(1));
     }
 
-    [TestCase("across: epoch-switchover", "The upgrade activated, every rollout finished, and the next epoch started.")]
-    [TestCase("roles: execution-and-verification", "The upgrade activated and every rollout finished.")]
+    [TestCase("across: epoch-switchover", "The next epoch started.")]
+    [TestCase("roles: execution-and-verification", "The upgrade activated at")]
     public void A_successful_upgrade_says_what_it_achieved(string rollout, string achieved) => Assert.That(
         Printed(SomeStudy.Text($"strategies: hcu, rollout: {{ {rollout} }}")),
         Does.Contain(achieved).And.Contain("One seed shows what can happen")
@@ -69,9 +69,9 @@ public sealed class TourAnswerTests
                   rollouts: [ { image: b, from: {{from}}, window: 1m, max-offline: 15% } ]
             """).Contains("The next epoch started", StringComparison.Ordinal), Is.EqualTo(isTold));
 
-    [TestCase(1000, "No transaction was lost at 1000.")]
-    [TestCase(12, ", and up to 18 at 12, as guarantee pools were full")]
-    public void Only_a_set_that_loses_no_transactions_is_the_exception(int limit, string named) => Assert.That(
+    [TestCase(1000, "up to 26 of 225 transactions per run were lost 1000: nodes")]
+    [TestCase(12, "up to 18 of 225 transactions per run were lost")]
+    public void Lost_transactions_are_told_level_by_level(int limit, string named) => Assert.That(
         Printed(SomeStudy.Text("strategies: hcu, rollout: { roles: execution-and-verification }",
             $"sweep: {{ guarantee-limit: [1, 2, 3, 4, 5, {limit}] }}", "seeds: 1..3",
             "faults: [ { crash: { role: consensus, count: 2 }, during: 20s..70s } ]")),
@@ -81,7 +81,7 @@ public sealed class TourAnswerTests
     public void Runs_in_which_only_verifiers_diverged_say_so() => Assert.That(
         Printed(SomeStudy.Text("strategies: [hcu, protocol-version], change: { chunks-affected: 100% }, "
             + "verifiers: by-operator, verifier-restarts: { before: 30s, after: 30s }", "seeds: 1..2")),
-        Does.Contain("hcu: 2 of 2 runs (only verification nodes)"));
+        Does.Contain("hcu: nodes diverged in 2 of 2 runs (5.0 of 5 verification nodes on average)"));
 
     [Test]
     public void A_likely_cost_during_an_outage_has_its_values() => Assert.That(Printed("""

@@ -1,5 +1,5 @@
 # opens: Epoch fallback mode began in 3 of 3 runs at crash during 100s\.\.105s, because
-# says: 260s\.\.265s and 318s\.\.323s: no problem
+# says: 260s\.\.265s and 318s\.\.323s: the next epoch started
 format: 2
 scenarios:
   - name: restart-time

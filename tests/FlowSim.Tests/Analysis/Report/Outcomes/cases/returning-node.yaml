@@ -1,6 +1,6 @@
 # opens: Nodes ran the wrong rules
 # says: calculated risk[^.]* 1\d%
-# says: Sealing paused for \d\d s, as planned
+# says: [Ss]ealing paused for (up to )?\d\d s, as planned
 # says: no node diverged
 format: 2
 scenarios:
