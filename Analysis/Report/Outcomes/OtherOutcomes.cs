@@ -44,7 +44,7 @@ internal static class OtherOutcomes
     };
 
     public static readonly IReadOnlyList<FindingRule> All =
-        [HeldRollout, LastingFallback, MissedEpoch, CutRollout,  FailedScripts];
+        [HeldRollout, LastingFallback, MissedEpoch, CutRollout, FailedScripts];
 
     /// <summary>An occurrence for each set and condition in which some run passes a test.</summary>
     public static IEnumerable<Occurrence> InRuns(ScenarioResult result, Func<Measurement, bool> isIn) =>

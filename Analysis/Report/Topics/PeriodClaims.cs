@@ -12,7 +12,7 @@ internal static class PeriodClaims
 {
     public static Claims Of(ScenarioResult result)
     {
-        Claims claims = new() {  Assumptions = [("schedule", UnjudgedSchedule(result))] };
+        Claims claims = new() { Assumptions = [("schedule", UnjudgedSchedule(result))] };
         if (OfWholeRun(result) is [_, ..] asked)
         {
             string have = asked is [_] ? "has" : "have";

@@ -62,7 +62,8 @@ internal sealed class StallFigures(RenderedStudy study)
     /// <summary>Covers the rows of Problems, and the sentences that repeat them.</summary>
     private IEnumerable<string> InProblems() =>
         from text in ProblemCounts.Upright(study.Parts.Problems!).Rows.Select(row => row.Label).Concat(study.Sentences)
-        let told = Pattern(@"^([a-z, ]+) (?:stalled|lost its quorum)[a-z, ]* for (.*?)(?: in | at \d| with | \(|[,:;] |$)")
+        let told = Pattern(
+            @"^([a-z, ]+) (?:stalled|lost its quorum)[a-z, ]* for (.*?)(?: in | at \d| with | \(|[,:;] |$)")
             .Match(text)
         let isBound = told.Value.Says("at least|or more|until the end")
         from length in In(told.Groups[2].Value)

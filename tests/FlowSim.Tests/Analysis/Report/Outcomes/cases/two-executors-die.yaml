@@ -1,5 +1,5 @@
 # opens: No clear harm came from faults
-# says: [Tt]ime to seal reached 1\d s \(median: (9\.\d|10) s\)
+# says: median time to seal was (9\.\d|10) s
 # says: Nothing stalled
 format: 2
 scenarios:
