@@ -69,7 +69,9 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
         return comparison.Common.Select(alike => Capitalized(lines.Tell(alike)) + ".");
     }
 
-    private bool IsCounted(Fact fact) => fact.Finding is { IsLate: false } finding && counted.Contains(finding.Code);
+    /// <summary>A count of halts does not say that they ended.</summary>
+    private bool IsCounted(Fact fact) => fact.Finding is { IsLate: false } finding && counted.Contains(finding.Code)
+        && !finding.Occurrences.Any(found => HaltFindings.Ending(found) is not null);
 
     private bool IsProblem(Fact fact) => fact.Finding switch
     {

@@ -46,7 +46,8 @@ public sealed class StallCaseTests
         Assert.That(result.Samples[0].Runs.Select(run => (run["halted"], run["symptoms"])), Is.All.EqualTo((1, 0)));
         string[] labels = result.PartsShown().LabelsOfProblem("halt");
         Assert.That(labels[0], Does.Contain("stalled beyond the observed period"));
-        Assert.That(ResultText.Of(result).Conclusion, Does.Match(@"\b4\d s").And.Contain("quorum"));
+        Assert.That(ResultText.Of(result).ListSentences(Section.Outcomes),
+            Has.One.Match(@"ended by itself after 4\d s.*quorum"));
     }
 
     [Test]
