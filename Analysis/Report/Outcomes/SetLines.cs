@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Tells what differs: an opening on the gravest difference, and then a line for each set and condition.
 /// </summary>
 /// <param name="absences">Null to give a line only to the sets that have something to tell.</param>
-internal sealed class SetLines(OutcomeComparison comparison, Places places, Absences? absences)
+internal sealed class SetLines(OutcomeComparison comparison, Places places, AbsentHarms? absences)
 {
     /// <summary>The cause that each label had last. It is not said again.</summary>
     private readonly Dictionary<string, string> causes = [];

@@ -19,7 +19,7 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
     {
         ReadoutNames names = new(result) { LacksKey = true };
         OutcomeComparison comparison = new(outcomes);
-        Absences absences = new(outcomes);
+        AbsentHarms absences = new(outcomes);
         Places places = new(result, names);
         SetLines lines = new(comparison, places, absences);
         bool isOpen = comparison.Scopes.Length > 1 && !result.Unchanged.NoSetDiffers;

@@ -88,7 +88,8 @@ internal sealed class AnswerSentences(RenderedStudy study)
 
     private IEnumerable<string> Counts() =>
         from sentence in Unlisted
-        where sentence.Says(@"of \d+ runs?\b") && !sentence.Says(@"runs at ") && !RenderedStudy.TellsShortStalls(sentence)
+        where sentence.Says(@"of \d+ runs?\b") && !sentence.Says(@"runs at ")
+            && !RenderedStudy.TellsShortStalls(sentence)
         let ofLine = Pattern("^[^:;]+(?=: )").Match(sentence).Value
         from clause in sentence.Split("; ")
         where !clause.Says("at best")

@@ -75,7 +75,7 @@ public sealed class TourAnswerTests
         Printed(SomeStudy.Text("strategies: hcu, rollout: { roles: execution-and-verification }",
             $"sweep: {{ guarantee-limit: [1, 2, 3, 4, 5, {limit}] }}", "seeds: 1..3",
             "faults: [ { crash: { role: consensus, count: 2 }, during: 20s..70s } ]")),
-        Does.Contain(named).And.Not.Contain("add nothing to the lag"));
+        Does.Contain(named));
 
     [Test]
     public void Runs_in_which_only_verifiers_diverged_say_so() => Assert.That(

@@ -5,7 +5,7 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Says what did not happen, as far as all runs would have shown it.</summary>
-internal sealed class Absences(Outcomes outcomes)
+internal sealed class AbsentHarms(Outcomes outcomes)
 {
     private readonly ScenarioResult result = outcomes.Result;
 
