@@ -20,10 +20,10 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
     /// A full sentence: <c>Sealing stopped in 2 of 3 runs of a and in 1 of 3 runs of b, at 99 to 108 s.</c>
     /// </summary>
     public Prose InRuns(Prose lead, string? advice = null) =>
-        Say($"{lead} {Places()}") + (advice is null ? "." : $"; {advice}.");
+        Say($"{lead} {ListPlaces()}") + (advice is null ? "." : $"; {advice}.");
 
     /// <summary>Where and when the finding occurred. A detail that all occurrences share is given once.</summary>
-    public Prose Places()
+    public Prose ListPlaces()
     {
         bool isShared = all.Select(one => one.Detail).Distinct().Count() == 1;
         Occurrence[] named = [.. all.Take(isShort ? Strings.MostNamedSets : all.Count)];
@@ -38,24 +38,13 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
     /// <summary>The affected runs, as in <c>in 2 of 3 runs of longer under condition 'slow'</c>.</summary>
     public static string Runs(ScenarioResult result, Occurrence one) =>
         Invariant($"in {one.Evidence.Runs} of {Count(one.Evidence.OfRuns ?? 0, "run")}")
-        + (NameOf(result, one) is { } set ? $" of {set}" : "") + Where(result, one.Scope);
+        + (NameOf(result, one) is { } set ? $" of {set}" : "") + Places.Under(result, one.Scope);
 
     /// <summary>The occurrence's set name; null if the result has only one set.</summary>
     public static string? NameOf(ScenarioResult result, Occurrence one) =>
         result.Sets.Count > 1 && ((result.Arms.Count == 0 ? one.Name : null) ?? one.Scope.Set) is { } set
             ? SweepLabels.InFull(result, set)
             : null;
-
-    /// <summary>The phrase that names a finding's condition and stratum.</summary>
-    public static string Where(ScenarioResult result, FindingScope scope) =>
-        MetricFormatter.Under(result.AsSampled(scope).Condition ?? result.Conditions[0], result)
-            + result.RareCause switch
-            {
-                null => "",
-                var cause when scope.LostNodes is null => $" {RareCauseText.Where(cause, scope.Stratum)}",
-                { Screening.Strata.Count: > 1 } => $" predicted to lose {scope.LostNodes} execution nodes",
-                _ => "",
-            };
 
     /// <summary>Joins distinct details; null if there are none.</summary>
     public static Prose? Details(params IEnumerable<Prose?> details) =>

@@ -105,7 +105,7 @@ internal static class HaltFindings
     {
         if (halts.Occurrences.Any(one => one.Evidence.OfRuns > 1)) yield return "A halt can hide later problems.";
         if (halts.Occurrences.Select(one => one.Proviso).Distinct().ToArray() is [{ } shared])
-            yield return $"{MetricFormatter.Capitalized(shared)}.";
+            yield return $"Where sealing halted, {shared}.";
     }
 
     public static Prose Stalled(Occurrence[] some)
@@ -144,7 +144,7 @@ internal static class HaltFindings
         let longest = Figure.Largest(layer.Select(one => one.Size!))
         let isOpen = layer.Key!.EndsWith(Open, StringComparison.Ordinal)
         select Say($"{layer.Key.Split('-')[0]} stalled for {longest} ") + text.Of(layer.Select(one =>
-            isSeveral ? one with { Detail = one.Size!.Plainly } : one)).Places()
+            isSeveral ? one with { Detail = one.Size!.Plainly } : one)).ListPlaces()
             + (isOpen ? ", until the run ended" : ", and then resumed"))) + ".";
 
     private static Occurrence WithParts(ScenarioResult result, Occurrence place, RunHalt[] halts, ArmRecovery? recovery)

@@ -53,7 +53,7 @@ internal static class HarmFindings
         if (FindEpochError(some) is not null) return "";
         double worst = some[0].Runs.Select(run => Math.Abs(run.Health?.Drift ?? 0)).DefaultIfEmpty().Max();
         return some[0] is { Size: null, Evidence.Value: { } mean } && worst > SizeFactor * Math.Abs(mean)
-            ? $", and by {MetricFormatter.Percent(worst)} in the worst run"
+            ? $" (by {MetricFormatter.Percent(worst)} in the worst run)"
             : "";
     }
 

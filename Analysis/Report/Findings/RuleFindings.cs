@@ -32,7 +32,7 @@ internal static class RuleFindings
                 Detail = $"The {rule} rule of {sample.Scope.Set} was clamped " + Prose.Join(" and ",
                     ends.Where(one => one.Share > 0).Select(one =>
                         Say($"to the {one.End} {limit} in {Notation.Rate.Text(one.Share)}")))
-                    + $" of its calls{FindingText.Where(result, sample.Scope)}.",
+                    + $" of its calls{Places.Under(result, sample.Scope)}.",
             };
         }
     }

@@ -25,7 +25,7 @@ internal sealed class LevelNames(ScenarioResult result)
     private bool Varies(FactorLevel level) =>
         result.Levels.Any(other => other.Level.Factor == level.Factor && other.Level.Text != level.Text);
 
-    /// <summary>For instance <c> from 10% up to 30% with hcu</c>. Null if a set is on no line, or the lines differ too
+    /// <summary>For instance <c> from 10% on with hcu</c>. Null if a set is on no line, or the lines differ too
     /// much for one sentence.</summary>
     public string? Where(IReadOnlyCollection<string> sets, bool namesKey)
     {
@@ -40,8 +40,8 @@ internal sealed class LevelNames(ScenarioResult result)
         string Phrase(CurveLine[] same, bool hasKey)
         {
             string with = same.Length == lines.Length ? "" : $" with {CurveLine.Names(same)}";
-            if (!IsWhole(same[0])) return $" {SweepLabels.Ranges(Marked(same[0]), hasKey ? WithKey : null)}{with}";
-            if (hasKey) return $"{All} of {Key}{with}";
+            if (!IsWhole(same[0])) return $" {NameRange([.. Marked(same[0])], hasKey)}{with}";
+            if (hasKey) return $"{All} of {SweepLabels.Axis(same[0].Points[0].Level)}{with}";
             return with is "" ? All : with;
         }
 
@@ -58,4 +58,24 @@ internal sealed class LevelNames(ScenarioResult result)
     /// <summary>A level with its factor.</summary>
     public string WithKey(FactorLevel level) =>
         result.Sweep is null ? SweepLabels.InWords(level) : $"{Key}={SweepLabels.Brief(level)}";
+
+    /// <summary>Several levels that reach an end of their line are a threshold, which needs only its first level.
+    /// </summary>
+    private static string NameRange((FactorLevel Level, bool IsNamed)[] line, bool hasKey)
+    {
+        Func<FactorLevel, string> name = hasKey ? InWords : SweepLabels.Brief;
+        FactorLevel[] named = [.. line.Where(point => point.IsNamed).Select(point => point.Level)];
+        if (named.Length < 2 || !named.All(level => level.IsNumber)) return SweepLabels.Ranges(line, name);
+        if (line[^named.Length..].All(point => point.IsNamed)) return $"from {name(named[0])} on";
+        return line[..named.Length].All(point => point.IsNamed) ? $"at {name(named[^1])} and below"
+            : SweepLabels.Ranges(line, name);
+    }
+
+    /// <summary>A number of nodes stands before its noun.</summary>
+    private static string InWords(FactorLevel level) => level.Shown switch
+    {
+        { Nodes: { } nodes, Label: FactorLevel.OfflineShare } => nodes.Text().Replace(" node", " offline node"),
+        { Nodes: null, Label: "Offline nodes" } => $"{level.Text} offline {(level.Text is "1" ? "node" : "nodes")}",
+        _ => SweepLabels.InWords(level),
+    };
 }

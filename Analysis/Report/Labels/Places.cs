@@ -16,6 +16,17 @@ internal sealed class Places(ScenarioResult result, ReadoutNames names)
         let isOfAllSets = sets.Count() == result.Sets.Count && sets.Key is not ""
         select ((isOfAllSets ? "" : names.Span([.. sets])) + sets.Key).Trim());
 
+    /// <summary>The phrase that names a finding's condition and stratum.</summary>
+    public static string Under(ScenarioResult result, FindingScope scope) =>
+        MetricFormatter.Under(result.AsSampled(scope).Condition ?? result.Conditions[0], result)
+            + result.RareCause switch
+            {
+                null => "",
+                var cause when scope.LostNodes is null => $" {RareCauseText.Where(cause, scope.Stratum)}",
+                { Screening.Strata.Count: > 1 } => $" predicted to lose {scope.LostNodes} execution nodes",
+                _ => "",
+            };
+
     /// <summary>The sets by the words for their conditions.</summary>
     private IEnumerable<IGrouping<string, string>> GroupSets(IEnumerable<FindingScope> scopes, string everywhere) =>
         scopes.Select(result.AsSampled).Distinct().GroupBy(scope => scope.Set ?? result.Sets[0])
@@ -25,5 +36,5 @@ internal sealed class Places(ScenarioResult result, ReadoutNames names)
         result.RareCause is null && own.Count() > 1 && own.Count() == result.SamplesOf(own.Key).Count();
 
     private string NameConditions(IEnumerable<FindingScope> scopes) =>
-        string.Join(" and", scopes.Select(scope => FindingText.Where(result, scope)).Distinct());
+        string.Join(" and", scopes.Select(scope => Under(result, scope)).Distinct());
 }

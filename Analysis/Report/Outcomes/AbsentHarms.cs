@@ -10,12 +10,13 @@ internal sealed class AbsentHarms(Outcomes outcomes)
     private readonly ScenarioResult result = outcomes.Result;
 
     /// <summary>The clauses on what no run had.</summary>
-    public IEnumerable<string> List()
+    /// <param name="hasToldStall">Whether the Answer has a stall, of which a reader would ask whether it ended.</param>
+    public IEnumerable<string> List(bool hasToldStall)
     {
         if (outcomes.All.Any(finding => finding.Severity is FindingSeverity.Error) || result.Samples is []) return [];
         string?[] clauses =
         [
-            .. DenyStalls(), .. outcomes.Escalations().Select(rule => rule.Absence), DenyDivergence(),
+            .. DenyStalls(hasToldStall), .. outcomes.Escalations().Select(rule => rule.Absence), DenyDivergence(),
             result.Samples.All(sample => HasNoLoss(sample) && !sample.Runs.Any(HasOverdue))
                 ? "no transaction was lost"
                 : null,
@@ -30,22 +31,41 @@ internal sealed class AbsentHarms(Outcomes outcomes)
     {
         ScopedRuns? sample = result.Samples.FirstOrDefault(other => other.Scope == scope);
         if (sample is null || !sample.Runs.All(Symptoms.AreStored)) return "no problem was recorded";
-        if (gravest.Finding?.Rule.Tally == Tally.DivergedRuns && Outcomes.FindArm(result, scope) is { } arm)
-            return Tally.DivergedRuns.MayHideEvents(arm) ? "it is unknown whether nodes diverge" : "no node diverged";
+        if (DenyDivergence(scope, gravest) is { } denial) return denial;
         if (!sharesHarm) return HasNoStall(sample) ? "no problem" : "no halt";
         return gravest.Finding?.Rule is { Absence: { } absence } rule && outcomes.IsSpared(sample, [rule])
             ? absence
             : "only what all have";
     }
 
-    private string[] DenyStalls()
+    /// <summary>What to say first of a set and condition that has other facts, but not the fatal one of other sets.
+    /// Null if it has that too, or may have.</summary>
+    public string? DenyFatal(FindingScope scope, Fact gravest)
+    {
+        ScopedRuns? sample = result.Samples.FirstOrDefault(other => other.Scope == scope);
+        if (gravest is not { IsFatal: true, Finding.Rule: var rule } || sample is null) return null;
+        bool isAffected = outcomes.All.Where(finding => finding.Code == rule.Code)
+            .SelectMany(finding => finding.Occurrences).Any(found => result.AsSampled(found.Scope) == scope);
+        if (isAffected || !sample.Runs.All(Symptoms.AreStored)) return null;
+        if (rule.Tally == Tally.Halts) return sample.Runs.Any(RunStalls.HasHalt) ? null : "no halt";
+        return DenyDivergence(scope, gravest) ?? (outcomes.IsSpared(sample, [rule]) ? rule.Absence : null);
+    }
+
+    private string? DenyDivergence(FindingScope scope, Fact gravest)
+    {
+        if (gravest.Finding?.Rule.Tally != Tally.DivergedRuns || Outcomes.FindArm(result, scope) is not { } arm)
+            return null;
+        return Tally.DivergedRuns.MayHideEvents(arm) ? "it is unknown whether nodes diverge" : "no node diverged";
+    }
+
+    private string[] DenyStalls(bool hasToldStall)
     {
         if (result.Samples.All(HasNoStall)) return ["nothing stalled"];
         if (outcomes.All.Any(finding => finding.Rule.Rank is OutcomeRank.Halt)) return [];
         StageStalls[] all = [.. result.Samples.SelectMany(StageStalls.Find)];
         if (all.Any(stage => stage.Each.Any(stall => stall.IsOpen))) return [];
         if (all is [] || !result.Samples.All(sample => sample.Runs.All(StageStalls.CanShow))) return ["no run halted"];
-        string[] ended = all.All(stage => stage.IsPlanned) ? [] : ["every stall ended"];
+        string[] ended = !hasToldStall || all.All(stage => stage.IsPlanned) ? [] : ["every stall ended"];
         bool stopsFinalization = all.Any(stage => stage.Stage is StalledStage.Finalization);
         return stopsFinalization ? ended : [.. ended, "finalization continued"];
     }
@@ -67,7 +87,7 @@ internal sealed class AbsentHarms(Outcomes outcomes)
         if (arms.Any(arm => arm.HasOlderBackups))
             return "it is unknown whether nodes diverge, as the backups are older than the runs";
         if (arms.Any(arm => arm.Halts.Count > 0)) return "no node diverged before the halt";
-        return result.Samples.Any(sample => sample.Runs.Any(Milestones.EndsInRollout))
+        return result.Samples.Any(sample => sample.Runs.Any(PlanProgress.EndsInRollout))
             ? "no node had diverged yet"
             : "no node diverged";
     }

@@ -40,9 +40,8 @@ internal sealed class ClientWaits(ScenarioResult result)
     public Figure? ReadTail(ScopedRuns sample)
     {
         if (!HasLongest || kind is null) return ReadQuantile(sample);
-        LongestWaits[] each = [.. sample.Runs.Select(run => run.Health?.LongestWaits).OfType<LongestWaits>()];
-        return each is [] || sample.Runs.Any(HasStopped) ? null : Figure.Largest(each.Select(waits =>
-            ToFigure(new Bounded(waits.Seconds, waits.Overdue > 0 ? Bound.AtLeast : Bound.None))));
+        Figure[] each = [.. sample.Runs.Where(run => run.Health?.LongestWaits is not null).Select(ReadLongest)];
+        return each is [] || sample.Runs.Any(HasStopped) ? null : Figure.Largest(each);
     }
 
     /// <summary>The most transactions of a run that took over 30 s to seal; null if that was not measured.</summary>
@@ -50,6 +49,15 @@ internal sealed class ClientWaits(ScenarioResult result)
         sample.Runs.Select(run => run.Find(TransactionHarm.Slow.Name)).MaxBy(count => count?.Value) is { } most
             ? new Figure(most.Value, Notation.Count, most.Bound)
             : null;
+
+    /// <summary>The stored wait is the chain's. The p99 is longer if an access node learned of the seals late.
+    /// </summary>
+    private Figure ReadLongest(Measurement run)
+    {
+        LongestWaits waits = run.Health!.LongestWaits!.Value;
+        double reported = run.Find(Tail!.Name) is { Bound: Bound.None } tail ? tail.Value : 0;
+        return ToFigure(new Bounded(Math.Max(waits.Seconds, reported), waits.Overdue > 0 ? Bound.AtLeast : Bound.None));
+    }
 
     /// <summary>The p99 in the worst period, so that healthy time does not dilute it.</summary>
     private Figure? ReadQuantile(ScopedRuns sample)

@@ -57,6 +57,10 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], Prose
     /// <summary>Whether it is a fork, a halt or a divergence, beside which lesser facts hardly matter.</summary>
     public bool IsFatal => Rank <= OutcomeRank.Divergence && Finding?.Rule.Concern is not Concern.Exposure;
 
+    /// <summary>Whether it is a value that the table has too, and neither a harm, a step nor a fate that was asked for.
+    /// </summary>
+    public bool IsMeasure => Rank is null && !IsStep && !IsAsked;
+
     /// <summary>Equal for the facts that one clause can tell.</summary>
     public string Likeness => string.Join('|', Topic, Label, Grade, Runs, Cause, Sequel);
 
@@ -70,8 +74,9 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], Prose
     /// <summary>The size of the worst run among alike facts.</summary>
     public static Prose Largest(Fact[] alike) => Figure.Largest(alike.Select(fact => fact.Size!)).Plainly;
 
-    /// <summary>The size of the worst run, for a clause that says so itself.</summary>
-    public static Prose Peak(Fact[] alike) => Figure.Largest(alike.Select(fact => fact.Size!)).Alone().Words;
+    /// <summary>The size of the worst run, for a clause that says so itself. It has "up to" only if sets differ.
+    /// </summary>
+    public static Prose Peak(Fact[] alike) => Figure.Largest(alike.Select(fact => fact.Size!.Alone())).Plainly;
 
     /// <summary>The typical size of alike facts: one value, or the ends of their narrow range.</summary>
     public static Prose Typical(Fact[] alike)

@@ -15,13 +15,14 @@ internal static class FateFacts
     /// <summary>The gravest first.</summary>
     public static IEnumerable<Fact> List(ScenarioResult result) =>
         from sample in result.Samples
-        from nodes in FateText.Find(sample.Runs)
-        where IsNews(nodes)
+        let all = FateText.Find(sample.Runs)
+        from nodes in all
+        where IsNews(nodes) && !Flatters(nodes, all)
         group (sample, nodes) by nodes.Key into same
         orderby same.Key descending
         let groups = same.ToDictionary(own => own.sample.Scope, own => own.nodes)
         from fact in Fact.Graded(same.Select(own => Describe(own.sample, groups)), Factor)
-        select fact;
+        select fact with { Size = groups[fact.Scope].LongestCatchUp is { } seconds ? Figure.Duration(seconds) : null };
 
     /// <summary>The longest time to catch up in a set's runs; null if none measured one.</summary>
     public static Figure? ReadCatchUp(ScopedRuns sample)
@@ -40,6 +41,11 @@ internal static class FateFacts
         { Kind: FateKind.Offline, Ending: FateEnding.Offline, IsBack: false } => false,
         _ => true,
     };
+
+    /// <summary>Nobody chose the nodes of random events, so those that caught up would pass for all of them.</summary>
+    private static bool Flatters(FateText nodes, FateText[] all) =>
+        nodes.Key is { IsRandom: true, Ending: FateEnding.CaughtUp }
+        && all.Any(other => other.Key.Kind == nodes.Key.Kind && other.Key.IsRandom && !IsNews(other));
 
     private static Fact Describe(ScopedRuns sample, Dictionary<FindingScope, FateText> groups)
     {

@@ -26,7 +26,7 @@ internal sealed class HarmFacts(Outcomes outcomes)
 
     /// <summary>The gravest first.</summary>
     public IEnumerable<Fact> List() => outcomes.Told.SelectMany(ListFacts).Concat(ListUnsealed())
-        .Concat(Fact.Graded(result.Samples.SelectMany(ListStalls), HarmFindings.SizeFactor))
+        .Concat(Fact.Graded(ListStalls().Select(Describe), HarmFindings.SizeFactor))
         .OrderBy(fact => fact.Rank);
 
     /// <summary>A halt or an overload explains why transactions stay unsealed, but does not say how many.</summary>
@@ -91,22 +91,44 @@ internal sealed class HarmFacts(Outcomes outcomes)
     private Fact WithDivergedNodes(Fact fact)
     {
         if (Outcomes.FindArm(result, fact.Scope) is not { RunsWithDivergence.Events: > 0 } arm) return fact;
-        RoleDivergence role = DivergenceText.Leading(result.Divergence!, arm);
-        Figure nodes = DivergenceText.PerUpgrade(arm, role);
+        RoleDivergence role = DivergenceFigures.Leading(result.Divergence!, arm);
+        Figure nodes = DivergenceFigures.PerUpgrade(arm, role);
         string mean = arm.Runs > 1 ? " on average" : "";
         return fact with { Size = nodes, Sequel = $" ({nodes} {Strings.NodesOf(role.Role)}{mean})" };
     }
 
+    /// <summary>A stall that is told of one set seems to be that set's own. So the stage of a set's longest stall is
+    /// told wherever it stalled as long, and a lesser stall that all sets have is left to the table.</summary>
+    private IEnumerable<StageStalls> ListStalls()
+    {
+        StageStalls[][] chosen = [.. result.Samples.Select(sample => ChooseStalls(sample).ToArray())];
+        if (chosen.Length < 2 || result.AsksVerdict || result.Control is not null) return chosen.SelectMany(own => own);
+        StageStalls[] all = [.. result.Samples.SelectMany(StageStalls.Find).Where(stalls => !stalls.Longest.IsHalt)];
+        StageStalls[] longest = [.. chosen.SelectMany(own => own.Take(1))];
+        IEnumerable<StageStalls> asLong = all.Where(stalls => (stalls.HasOwnCause || IsInAll(stalls))
+            && longest.Any(other => IsAsLong(stalls, other)));
+        IEnumerable<StageStalls> lesser = chosen.SelectMany(own => own.Skip(1))
+            .Where(stalls => stalls.Size.Value >= RunStall.Minute || !IsInAll(stalls));
+        return longest.Concat(lesser).Concat(asLong)
+            .DistinctBy(stalls => (stalls.Sample.Scope, stalls.Stage, stalls.IsPlanned));
+
+        bool IsInAll(StageStalls stalls) =>
+            all.Count(other => IsAsLong(stalls, other) && IsAsLong(other, stalls)) == chosen.Length;
+    }
+
+    private static bool IsAsLong(StageStalls stalls, StageStalls other) =>
+        (stalls.Stage, stalls.IsPlanned) == (other.Stage, other.IsPlanned)
+        && HarmFindings.SizeFactor * stalls.Size.Value >= other.Size.Value;
+
     /// <summary>The longest stall and the longest pause. Another stage's stall follows if it has another cause, and is
     /// at least half as long.</summary>
-    private IEnumerable<Fact> ListStalls(ScopedRuns sample)
+    private IEnumerable<StageStalls> ChooseStalls(ScopedRuns sample)
     {
         StageStalls[] all = [.. StageStalls.Find(sample)];
         StageStalls[] told = [.. all.Where(stage => stage.HasOwnCause).Select(stage => Downstream(stage, all))
             .Distinct().Where(stage => Includes(stage)).OrderByDescending(stage => stage.Size.Value)];
         return told.Where(stage => 2 * stage.Size.Value >= told[0].Size.Value)
-            .DistinctBy(stage => stage.IsPlanned ? null : (StallCause?)(stage.Longest.Cause?.Cause ?? default))
-            .Select(Describe);
+            .DistinctBy(stage => stage.IsPlanned ? null : (StallCause?)(stage.Longest.Cause?.Cause ?? default));
     }
 
     /// <summary>A stall of execution stalls sealing too, which is what clients notice. Runs list it under either

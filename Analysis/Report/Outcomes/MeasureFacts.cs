@@ -24,35 +24,54 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
     /// <summary>An epoch that ends within so many seconds of its target is on time.</summary>
     private const double OnTime = 5;
 
+    /// <summary>The longest wait of a healthy network is below this multiple of its median.</summary>
+    private const double UsualTail = 1.5;
+
+    private const string MissedEnd = "the epoch missed its target end";
+
     public const string Timeouts = "local-timeouts";
 
     private readonly ClientWaits waits = new(result);
-    private readonly Milestones milestones = new(result);
+    private readonly PlanProgress progress = new(result);
 
     /// <summary>In the order in which an Answer would open with them.</summary>
     public IEnumerable<Fact> ListMeasures() =>
     [
         .. ListScheduleRecoveries(), .. ListWaits(), .. ListLostViews(), .. ListTimeouts(),
-        .. TypicalTime.ToFacts(milestones.BurstRecoveries.Where(time => time.Median.Value > 0),
+        .. TypicalTime.ToFacts(progress.BurstRecoveries.Where(time => time.Median.Value > 0),
             "the backlog of the burst", " lasted longest", time => Say($"the backlog outlasted the burst by {time}")),
     ];
 
     public IEnumerable<Fact> ListSteps()
     {
-        Fact[] activations = TypicalTime.ToFacts(milestones.Activations, "the upgrade activated", " latest",
+        Fact[] activations = TypicalTime.ToFacts(progress.Activations, "the upgrade activated", " latest",
             time => Say($"the upgrade activated at {time}"));
-        Fact[] rollouts = TypicalTime.ToFacts(milestones.RolloutLengths, "the rollout", " took longest",
+        Fact[] rollouts = TypicalTime.ToFacts(progress.RolloutLengths, "the rollout", " took longest",
             time => Say($"the rollout took {time}"));
 
         // The rollouts of different plans always differ a little.
         bool isMinor = Differ(rollouts) && rollouts[0].Size!.Value < 2 * rollouts[^1].Size!.Value;
-        return [.. activations, .. rollouts.Select(fact => fact with { IsMinor = isMinor }), .. ListSwitchovers()];
+        return [.. activations, .. rollouts.Select(fact => fact with { IsMinor = isMinor }), .. ListFailedDkgs(),
+            .. ListSwitchovers()];
     }
 
+    /// <summary>A missed deadline alone does not say whether the epoch's setup had begun.</summary>
+    private IEnumerable<Fact> ListFailedDkgs() =>
+        from sample in result.Samples
+        where sample.Runs.All(run => run[EpochMetrics.DkgSuccess.Name] < 1 && !ClientWaits.HasStopped(run))
+        where harms.Any(harm => harm.Scope == sample.Scope && harm.Finding?.Rule.Tally == Tally.Fallbacks)
+        select new Fact(sample.Scope, "a DKG failed", _ => "a DKG failed");
+
     /// <summary>With clients, their wait matters more than the schedule.</summary>
-    private IEnumerable<Fact> ListScheduleRecoveries() => TypicalTime.ToFacts(milestones.ScheduleRecoveries,
+    private IEnumerable<Fact> ListScheduleRecoveries() => TypicalTime.ToFacts(progress.ScheduleRecoveries,
             "the return to schedule", " took longest", time => Say($"the return to schedule took {time}"))
-        .Select(fact => fact with { IsMinor = waits.Finality is not null });
+        .Select(MarkIfUnfinished).Select(fact => fact with { IsMinor = waits.Finality is not null });
+
+    /// <summary>If no run returned, the time only says how soon the runs ended, and so sets no two apart.</summary>
+    private Fact MarkIfUnfinished(Fact recovery) => result.Samples.First(sample => sample.Scope == recovery.Scope).Runs
+        .All(run => run.Find(Recovery.Time.Name) is { Bound: Statistics.Bound.AtLeast })
+            ? recovery with { Grade = 0, Say = _ => "the return to schedule outlasted the run" }
+            : recovery with { Grade = recovery.Grade + 1 };
 
     /// <summary>The median and the tail share a clause if all sets have the same. Otherwise each is told where it says
     /// something that the other, or a stall, does not.</summary>
@@ -91,9 +110,17 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         let size = waits.ReadTail(sample)
         where size is not null
         let topic = waits.TailName
-        select new Fact(sample.Scope, topic, alike => Say($"{topic} reached {Fact.Peak(alike)}"))
+        let isUsual = IsUsual(sample, size)
+        select new Fact(sample.Scope, topic, alike => isUsual
+            ? Say($"{topic} stayed within {alike.MaxBy(fact => fact.Size!.Value)!.Size!.Alone()}")
+            : Say($"{topic} reached {Fact.Peak(alike)}"))
         { Most = " was longest", Size = size, Metric = NameMetric(size) },
         HarmFindings.SizeFactor, slack: waits.HasLongest ? OneTimeout : 0)];
+
+    /// <summary>A tail that is close to a short median is healthy, and must not sound like a harm.</summary>
+    private bool IsUsual(ScopedRuns sample, Figure tail) =>
+        tail.Bound is Statistics.Bound.None && tail.Value < TransactionTimes.Horizon.TotalSeconds
+        && tail.Value < UsualTail * ClientWaits.ReadUsual(sample, waits.Median)?.Median.Value;
 
     private string NameMetric(Figure tail) => waits.HasLongest && tail.Value > TransactionTimes.Horizon.TotalSeconds
         ? TransactionHarm.Slow.Name
@@ -154,23 +181,29 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
 
     private IEnumerable<Fact> ListSwitchovers()
     {
-        TypicalTime[] ends = milestones.EpochEnds;
+        TypicalTime[] ends = progress.EpochEnds;
         foreach (ScopedRuns sample in result.Samples)
         {
-            int[] counts = [.. sample.Runs.Select(Milestones.CountSwitchovers).Where(count => count > 0)];
-            if (counts is []) continue;
-            string label = $"the next {(counts.Min() > 1 ? Strings.Count(counts.Min(), "epoch") : "epoch")} started";
+            int[] counts = [.. sample.Runs.Select(PlanProgress.CountSwitchovers).Where(count => count > 0)];
             double error = Array.Find(ends, end => end.Sample == sample)?.Median.Value ?? 0;
 
             // The finding on the schedule has the size of a larger error.
             bool isTold = Math.Abs(error) > OnTime && !harms.Any(harm =>
                 harm.Scope == sample.Scope && harm.Finding?.Rule.Symptom is Comparison.SymptomKind.OffSchedule);
+            string offset = $"{Figure.Duration(Math.Abs(error))} {(error > 0 ? "late" : "early")}";
+            if (counts is [])
+            {
+                if (isTold) yield return new Fact(sample.Scope, MissedEnd, _ => MissedEnd) { Sequel = $" ({offset})" };
+                continue;
+            }
+
+            string label = $"the next {(counts.Min() > 1 ? Strings.Count(counts.Min(), "epoch") : "epoch")} started";
             yield return new Fact(sample.Scope, "the next epoch started", _ => label)
             {
                 Label = label,
                 Runs = counts.Length == sample.Runs.Count ? ""
                     : Say($" in {counts.Length} of {sample.Runs.Count} runs").Text,
-                Sequel = isTold ? $" {Figure.Duration(Math.Abs(error))} {(error > 0 ? "late" : "early")}" : "",
+                Sequel = isTold ? $" {offset}" : "",
             };
         }
     }

@@ -85,7 +85,7 @@ internal sealed class MeasureRows(ScenarioResult result)
 
     private IEnumerable<OutcomeRow> ListTimes()
     {
-        (ClientWaits waits, Milestones plan) = (new(result), new(result));
+        (ClientWaits waits, PlanProgress plan) = (new(result), new(result));
         if (waits is { Median: { } median })
         {
             yield return MakeRow(median);

@@ -28,7 +28,7 @@ internal static class OtherOutcomes
     { Rank = OutcomeRank.FailedPlan };
 
     private static readonly FindingRule CutRollout =
-        Rule("The run ended before the rollout did", result => InRuns(result, Milestones.EndsInRollout)) with
+        Rule("The run ended before the rollout did", result => InRuns(result, PlanProgress.EndsInRollout)) with
         { Rank = OutcomeRank.FailedPlan };
 
     public static readonly FindingRule FailedScripts = Rule("Scripts failed", DetectFailedScripts) with

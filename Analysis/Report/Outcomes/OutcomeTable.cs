@@ -66,7 +66,7 @@ internal sealed class OutcomeTable(Outcomes outcomes)
         FindingScope[] scopes = [.. Sets.SelectMany(set => set)];
         bool isBySet = result.Sets.Count > 1 && !scopes.Any(IsUntested)
             && scopes.DistinctBy(scope => scope with { Set = null }).Count() == 1;
-        if (isBySet) caption += FindingText.Where(result, scopes[0]);
+        if (isBySet) caption += Places.Under(result, scopes[0]);
         KeyColumn[] columns = [.. scopes.Select(scope => isBySet ? Column(NameOf(scope.Set), scope)
             : Column(Heading(scope), scope) with { Group = NameOf(scope.Set) })];
         KeyTable table = new(caption, labels, columns, []);
@@ -111,7 +111,7 @@ internal sealed class OutcomeTable(Outcomes outcomes)
 
     private string Heading(FindingScope scope)
     {
-        if (result.RareCause is not null) return FindingText.Where(result, scope).Trim();
+        if (result.RareCause is not null) return Places.Under(result, scope).Trim();
         if (IsUntested(scope)) return $"{scope.Condition} ({ContrastText.NotTested})";
         if (Scopes.Length == 1 && result.Samples.Count <= 1 && scope.Condition is null) return "";
         string name = BugTable.Heading(result, scope.Condition ?? result.Conditions[0]);

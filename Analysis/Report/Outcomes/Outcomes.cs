@@ -97,9 +97,14 @@ internal sealed class Outcomes
     /// <summary>The outcomes that some run came close to, and that none had.</summary>
     public IEnumerable<FindingRule> Escalations() =>
         from rule in FindingCatalogue.All
-        where rule.IsAtStake is { } isAtStake && Result.Samples.Any(sample => sample.Runs.Any(isAtStake))
+        where IsAtStake(rule)
         where All.All(one => one.Rule != rule) && Result.Samples.All(sample => sample.Runs.All(rule.CanShow))
         select rule;
+
+    /// <summary>Byzantine nodes put a fork at stake, even if no run shows a sign of it.</summary>
+    private bool IsAtStake(FindingRule rule) =>
+        (rule.IsAtStake is { } isAtStake && Result.Samples.Any(sample => sample.Runs.Any(isAtStake)))
+        || (rule.Code is "fork" && Result.Control?.Without.Contains(Mishap.ByzantineNodes) is true);
 
     private static Diagnostic[] Sort(Diagnostic[] findings) => [.. ProblemRows.InOrder(findings).OrderBy(one =>
         (one.Severity is not FindingSeverity.Error, one.Rule.Rank is null, one.Rule.Rank, one.Rule.Tally is null))];

@@ -20,6 +20,8 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
     /// <summary>The sets that keep their lines even then.</summary>
     public IReadOnlyList<string> Favoured { get; init; } = [];
 
+    public bool HasToldStall { get; private set; }
+
     /// <summary>Some alike facts as one clause.</summary>
     /// <param name="where">Their sets and conditions, after a space.</param>
     public Prose Tell(Fact[] alike, Prose? where = null)
@@ -27,7 +29,11 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         Fact fact = alike[0];
         bool isAside = fact.Sequel is [' ', ..];
         Prose what = fact.Say(alike);
-        Prose counted = what.Text == opened && fact.Runs is not "" ? fact.Runs.TrimStart() : what + fact.Runs;
+        HasToldStall |= fact.Rank is OutcomeRank.Stall;
+
+        // A sequel that is a clause needs its subject.
+        bool isSaid = what.Text == opened && fact.Runs is not "" && (isAside || fact.Sequel is "");
+        Prose counted = isSaid ? fact.Runs.TrimStart() : what + fact.Runs;
         return counted + (isAside ? fact.Sequel : "") + (where ?? "") + NameCause(fact)
             + (isAside ? "" : fact.Sequel);
     }
@@ -56,13 +62,14 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
 
     /// <summary>A line is short, and the table has the rest. It has the harms that are graver than a stall, two more
     /// facts with one cause of a stall, the nodes' fates and the plan's steps. After a halt or a divergence, only
-    /// losses and fates still matter.</summary>
+    /// losses and fates still matter. A stall implies the waits and the failed views.</summary>
     private static IEnumerable<Fact> KeepMain(IEnumerable<Fact> own)
     {
         Fact[] grave = [.. own.Where(fact => fact.Rank < OutcomeRank.Stall)], rest = [.. own.Except(grave)];
         if (grave.Any(fact => fact.IsFatal))
             return [.. grave, .. rest.Where(fact => fact.Rank is OutcomeRank.Losses).Take(1),
                 .. rest.Where(fact => fact.IsAsked)];
+        if (rest.Any(fact => fact.Rank is OutcomeRank.Stall)) rest = Array.FindAll(rest, fact => !fact.IsMeasure);
         Fact? explained = Array.Find(rest, fact => fact is { Rank: OutcomeRank.Stall, Cause: not "" });
         return [.. grave, .. rest.Where((fact, i) => i < 2 || fact.IsStep || fact.IsAsked)
             .Select(fact => fact.Rank is OutcomeRank.Stall && fact != explained ? fact with { Cause = "" } : fact)];
@@ -75,16 +82,30 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
     {
         // The longest stall of each set stands for it.
         Fact[] each = [.. leading.GroupBy(fact => fact.Scope, (_, own) => own.MinBy(fact => fact.Grade)!)];
-        string label = opened = each.DistinctBy(fact => fact.Label).Count() == 1 ? each[0].Label : each[0].Topic;
+        string label = opened = NameAll(each);
         string cause = each.DistinctBy(fact => (fact.Label, fact.Cause)).Count() == 1 ? NameCause(each[0]) : "";
         double? top = each.Max(fact => fact.Size?.Value);
-        Fact[] largest = Array.FindAll(each, fact => fact.Grade == each.Min(other => other.Grade));
+
+        // Any lower bound may be the largest.
+        Fact[] largest = Array.FindAll(each, fact =>
+            fact.Grade == each.Min(other => other.Grade) || fact.Size?.Bound is Statistics.Bound.AtLeast);
         bool isEverywhere = each.Length == comparison.Scopes.Length;
         bool isMeasure = each[0] is { Rank: null, Size: not null } && (isEverywhere || each[0].Most is not " most");
 
         // The worst runs of alike sets may be that far apart by chance.
         bool standsOut = isEverywhere && largest.Length < each.Length && top > 1.5 * each.Min(fact => fact.Size?.Value);
         return label + (isMeasure || standsOut ? each[0].Most + Locate(largest) : Locate(each)) + cause;
+    }
+
+    /// <summary>The stalls of several stages share their verb, as in <c>collection or sealing stalled</c>.</summary>
+    private static string NameAll(Fact[] facts)
+    {
+        string[][] labels = [.. facts.Select(fact => fact.Label).Distinct().Order(StringComparer.Ordinal)
+            .Select(label => label.Split(' '))];
+        if (labels is [_]) return facts[0].Label;
+        return facts[0].Rank is OutcomeRank.Stall && labels.All(words => words is [_, var verb] && verb == labels[0][1])
+            ? $"{Strings.Joined(labels.Select(words => words[0]), "or")} {labels[0][1]}"
+            : facts[0].Topic;
     }
 
     /// <summary>Neighbours with alike facts share a line. They are the sets under one condition, or the conditions of
@@ -129,11 +150,13 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         return $"{name}: {Prose.Join("; ", clauses.Prepend(Denial(scopes[0])).OfType<Prose>())}";
     }
 
-    /// <summary>Null unless other sets had a harm, and there is nothing to tell of this one.</summary>
+    /// <summary>Null unless other sets had a harm, and it is fatal or there is nothing to tell of this one.
+    /// </summary>
     private string? Denial(FindingScope scope)
     {
         if (absences is null || comparison.Leading[0].Rank is null) return null;
-        if (comparison.Differing.Any(fact => fact.Scope == scope)) return null;
+        if (comparison.Differing.Any(fact => fact.Scope == scope))
+            return absences.DenyFatal(scope, comparison.Leading[0]);
         return absences.Deny(scope, comparison.Leading[0], comparison.Common.Any(alike => alike[0].Rank is not null));
     }
 

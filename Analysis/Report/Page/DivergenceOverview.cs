@@ -3,7 +3,6 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static FlowSim.Analysis.Report.DivergenceText;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
 
@@ -264,7 +263,8 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
 
     /// <summary>The role that the report's conclusion names for an arm.</summary>
     private RoleDivergence RoleOf(DivergenceArm arm) =>
-        arm.RunsWithDivergence.Events == 0 && arm.Of(result.MainRole) is { } main ? main : Leading(result, arm);
+        arm.RunsWithDivergence.Events == 0 && arm.Of(result.MainRole) is { } main ? main
+            : DivergenceFigures.Leading(result, arm);
 
     private string? Interval(Frequency frequency) =>
         HasRates ? Figure.Of(frequency)?.Interval(UnitAt.Last)?.Text : null;

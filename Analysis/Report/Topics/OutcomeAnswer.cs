@@ -28,14 +28,24 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
                 .. TellCommon(comparison, lines, places)];
         foreach (Prose? sentence in told) yield return sentence;
         if (comparison.QuickReturns is [_, ..] returns)
-            yield return $"Returning nodes caught up within {Fact.Peak(returns)}.";
+        {
+            double longest = returns.Max(fate => fate.Size!.Value);
+            yield return $"Returning nodes caught up{FateText.CatchUp([0, longest])}.";
+        }
+
         foreach (string metric in result.Divergence is null ? [] : result.Decides)
             yield return new ReadoutCounts(result, names).CalculatedRisk(metric);
-        if (absences.List().ToArray() is [_, ..] absent) yield return $"{Capitalized(Strings.Listed(absent))}.";
+        if (absences.List(lines.HasToldStall).ToArray() is [_, ..] absent)
+            yield return $"{Capitalized(Strings.Listed(absent))}.";
         yield return names.Unmarked();
-        if (comparison.Differing.Any(fact => result.LoweredBySlowness.Contains(fact.Metric)))
-            yield return NetworkText.SlowerIsNoGain;
+        Fact[] latencies = Array.FindAll(comparison.Differing, fact => result.LoweredBySlowness.Contains(fact.Metric));
+        if (latencies.Any(high => latencies.Any(low => Falls(high, low)))) yield return NetworkText.SlowerIsNoGain;
     }
+
+    /// <summary>Whether a latency is clearly lower with a set that may be the slower one.</summary>
+    private bool Falls(Fact high, Fact low) => low.Topic == high.Topic && low.Grade > high.Grade
+        && (result.Curve is null || CurveLine.All(result).Any(line => line.Points.Select(point => point.Set)
+            .SkipWhile(set => set != high.Scope.Set).Contains(low.Scope.Set)));
 
     private IEnumerable<Prose?> TellProblems()
     {

@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>Reads when each set and condition reached the steps of its plan, and how long it took to recover.
 /// </summary>
-internal sealed class Milestones(ScenarioResult result)
+internal sealed class PlanProgress(ScenarioResult result)
 {
     /// <summary>A shorter recovery does not differ from none.</summary>
     private static readonly double LeastRecovery = Recovery.Time.Criterion.Margin.Width;
@@ -22,9 +22,9 @@ internal sealed class Milestones(ScenarioResult result)
         (RunClock.RealTime(run, ListRollouts(run).Max(rollout => rollout.Until))
             - RunClock.RealTime(run, ListRollouts(run).Min(rollout => rollout.From))).TotalSeconds);
 
-    /// <summary>How late the epochs ended, where all runs have a switchover.</summary>
+    /// <summary>How late the epochs ended, where all runs saw one end.</summary>
     public TypicalTime[] EpochEnds =>
-        Read((_, run) => KeepsItsClock(run) && run[EpochMetrics.Switchovers.Name] > 0, Metrics.EpochEnds.Error.Name);
+        Read((_, run) => KeepsItsClock(run) && EndsEpoch(run), Metrics.EpochEnds.Error.Name);
 
     /// <summary>How long it took to return to the schedule, if some set is seen to.</summary>
     public TypicalTime[] ScheduleRecoveries => Read((_, run) => KeepsItsClock(run), Recovery.Time.Name) is var times
@@ -49,6 +49,10 @@ internal sealed class Milestones(ScenarioResult result)
         .. result.Samples.Where(sample => sample.Runs.All(run => applies(sample, run)))
             .Select(sample => TypicalTime.Read(sample, metric, valueOf)).OfType<TypicalTime>(),
     ];
+
+    /// <summary>A run that lasts whole epochs has no switchover after its last.</summary>
+    private static bool EndsEpoch(Measurement run) =>
+        run[EpochMetrics.Switchovers.Name] > 0 || run.Find(Metrics.EpochEnds.Error.Name) is { Bound: Bound.None };
 
     private static bool KeepsItsClock(Measurement run) => run.Clock is null && !ClientWaits.HasStopped(run);
 
