@@ -71,11 +71,13 @@ internal sealed class LevelNames(ScenarioResult result)
             : SweepLabels.Ranges(line, name);
     }
 
-    /// <summary>A number of nodes stands before its noun.</summary>
+    /// <summary>A number of nodes stands before its noun, and a key without a label is spelled as words.</summary>
     private static string InWords(FactorLevel level) => level.Shown switch
     {
         { Nodes: { } nodes, Label: FactorLevel.OfflineShare } => nodes.Text().Replace(" node", " offline node"),
         { Nodes: null, Label: "Offline nodes" } => $"{level.Text} offline {(level.Text is "1" ? "node" : "nodes")}",
+        { Label: var key } when !key.Contains(' ') =>
+            SweepLabels.InWords(level.Shown with { Label = key.Replace('.', ' ').Replace('-', ' ') }),
         _ => SweepLabels.InWords(level),
     };
 }

@@ -11,6 +11,10 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
     /// <summary>The cause that each label had last. It is not said again.</summary>
     private readonly Dictionary<string, string> causes = [];
 
+    /// <summary>The latest cause, which a new label does not repeat either. After a verdict, each has its own.
+    /// </summary>
+    private string lastCause = "";
+
     /// <summary>The label that the opening gave to facts of different sizes; null for none.</summary>
     private string? opened;
 
@@ -30,12 +34,12 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         bool isAside = fact.Sequel is [' ', ..];
         Prose what = fact.Say(alike);
         HasToldStall |= fact.Rank is OutcomeRank.Stall;
-
-        // A sequel that is a clause needs its subject.
-        bool isSaid = what.Text == opened && fact.Runs is not "" && (isAside || fact.Sequel is "");
+        bool isSaid = what.Text == opened && fact.Runs is not "";
         Prose counted = isSaid ? fact.Runs.TrimStart() : what + fact.Runs;
-        return counted + (isAside ? fact.Sequel : "") + (where ?? "") + NameCause(fact)
-            + (isAside ? "" : fact.Sequel);
+
+        // Without the label, a sequel needs a subject of its own.
+        string sequel = isSaid ? fact.Sequel.Replace(", and ", "; it ") : fact.Sequel;
+        return counted + (isAside ? fact.Sequel : "") + (where ?? "") + NameCause(fact) + (isAside ? "" : sequel);
     }
 
     /// <summary>Null if nothing differs.</summary>
@@ -162,8 +166,9 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
 
     private string NameCause(Fact fact)
     {
-        bool isSaid = causes.GetValueOrDefault(fact.Label) == fact.Cause;
+        bool isSaid = causes.GetValueOrDefault(fact.Label, lastCause) == fact.Cause;
         causes[fact.Label] = fact.Cause;
+        if (absences is not null && fact.Cause is not "") lastCause = fact.Cause;
         return isSaid ? "" : fact.Cause;
     }
 }

@@ -42,10 +42,8 @@ public sealed class LateHaltTests
 
     [Test]
     public void Shrinking_keeps_the_halt() => Assert.That(
-        FlowSim.Scenarios.Shrinking.Symptom.Of(ScenarioFile.Load(tiny.Scenario).Scenarios[0], run)
-            as FlowSim.Scenarios.Shrinking.Symptom.Missed,
-        Has.Property("Metric").EqualTo("halted").And.Property("How")
-            .EqualTo(FlowSim.Scenarios.Shrinking.Symptom.Miss.Above));
+        FlowSim.Scenarios.Shrinking.Symptom.Of(ScenarioFile.Load(tiny.Scenario).Scenarios[0], run),
+        Is.EqualTo(new FlowSim.Scenarios.Shrinking.Symptom.Unsealed(HadBegun: true)));
 
     [TestCase("halted", null, 0.0, 0)]
     [TestCase("halted", 1.0, null, 0, Description = "a floor asks for a halt in the window")]

@@ -112,7 +112,7 @@ public sealed class ShortAnswerTests
         using Tiny tiny = new(Tidy.Repository.Text("scenarios.yaml"));
         tiny.AsTyped("run", "--scenario", "joiner-memory-only");
         PageAnswer answer = tiny.PartsShown();
-        Assert.That(answer.Answer, Has.One.Contain("old version"));
+        Assert.That(answer.Answer, Has.One.Contain("the old image executed"));
         Assert.That(ResultText.Of(tiny.LastResult!).Appendix.Blocks[1].Rows.Single().Bar!.Value, Is.EqualTo(1));
     }
 

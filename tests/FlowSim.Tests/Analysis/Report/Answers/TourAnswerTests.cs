@@ -98,7 +98,7 @@ public sealed class TourAnswerTests
             sets: [ { name: defaults }, { name: long, hotstuff-min-timeout: 2500ms } ]
             expect: [ { metric: wait-to-finality-p50, max: 4s } ]
         """), Does.Match(@"disturbance \(margin \S+ defaults 3\.\d+ s long [45]\.\d+ s \S+ \S+ to \S+ likely worse")
-        .And.Contain("≤ 4 s over the whole run"));
+        .And.Contain("≤ 4 s in the worst two minutes"));
 
     private static string Printed(string scenario, params string[] options)
     {

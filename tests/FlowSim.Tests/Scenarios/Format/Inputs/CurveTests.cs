@@ -40,8 +40,8 @@ public sealed class CurveTests
         Assert.That(new FigureCharts(curve, null).Sweep[0].Series.Select(line => line.Name), Is.EqualTo(["a", "b"]));
     }
 
-    [TestCase("crash.share: [60%, 0%, 40%]", "from 2 of 5 nodes (40%) offline up to 3 of 5 nodes (60%)")]
-    [TestCase("uplink: [1bps, 2bps, 1Gbps], crash.share: [0%]", "from uplink 1bps up to 2bps")]
+    [TestCase("crash.share: [60%, 0%, 40%]", "from 2 of 5 offline nodes (40%) on")]
+    [TestCase("uplink: [1bps, 2bps, 1Gbps], crash.share: [0%]", "at uplink 2bps and below")]
     public void A_problem_is_told_with_its_levels(string sweep, string words) => Assert.That(
         Run($"faults: [{Crash}]", "duration: 90s", $"sweep: {{ {sweep} }}").Answer,
         Does.Contain(words));

@@ -1,4 +1,4 @@
-# opens: Finalization or sealing halted from offline nodes 3 up to 4
+# opens: Finalization or sealing halted from 3 offline nodes on
 # says: 0: .* 1: .* 1\d% of views failed 2: .* 3: .* 4: finalization halted in 3 of 3 runs, because consensus lost
 # says: 4: .* transactions stayed unsealed
 # never: [34]: .*time to seal

@@ -1,6 +1,6 @@
 # opens: Sealing halted[^.]* with switched-off, because the verifiers of a chunk were unavailable
 # says: halted with switched-off,
-# says: stay-on: sealing stalled for
+# says: stay-on: no halt; sealing stalled for
 format: 2
 scenarios:
 - name: departing-verifiers

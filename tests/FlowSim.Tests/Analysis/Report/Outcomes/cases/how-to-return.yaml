@@ -1,5 +1,5 @@
 # opens: Nodes diverged \(1 of 4 execution nodes\) with wipe
-# says: new-image and old-image: [^:]*caught up.* wipe: [^.]*diverged
+# says: new-image and old-image: no node diverged; [^:]*caught up.* wipe: [^.]*diverged
 # says: the new image executed blocks that belong to the old rules
 format: 2
 scenarios:

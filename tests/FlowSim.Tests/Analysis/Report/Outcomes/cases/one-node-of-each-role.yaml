@@ -1,5 +1,5 @@
 # opens: Time to seal was longest with access-down
-# says: access-down: time to seal reached 7\d s execution-down: time to seal reached 1\d s consensus-down: 
+# says: access-down: time to seal reached 7\d s execution-down: time to seal stayed within 1\d s consensus-down: 
 # says: consensus-down: .* [5-8]% of views failed
 # never: differ most|between
 format: 2

@@ -1,4 +1,4 @@
-# opens: Sealing halted in 2 of 2 runs, because verifiers refused a chunk
+# opens: Sealing halted in 2 of 2 runs[^,]*, because verifiers refused a chunk
 # says: Nodes diverged in 2 of 2 runs \([^)]*execution nodes
 # says: old and new images gave different results
 format: 2

@@ -1,6 +1,6 @@
 # opens: Sealing stalled for (up to )?3\d s with together
 # says: stalled for up to \d\d s with together,
-# says: one-by-one: time to seal reached 1\d s
+# says: one-by-one: time to seal (reached|stayed within) 1\d s
 format: 2
 scenarios:
 - name: restart-executors

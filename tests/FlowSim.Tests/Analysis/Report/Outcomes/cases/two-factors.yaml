@@ -1,4 +1,4 @@
-# opens: Finalization stalled at offline nodes 3, because consensus lost its quorum
+# opens: Finalization stalled at 3 offline nodes, because consensus lost its quorum
 # says: 30s: finalization stalled for 31 s .* 50s: finalization stalled for 51 s
 # never: No level had
 format: 2

@@ -1,0 +1,13 @@
+# opens: The return to schedule took longest from behind schedule 30s on
+# says: 90s: the return to schedule outlasted the run.* missed its target end \(1\d s early\)
+# never: at least
+format: 2
+scenarios:
+  - name: behind-schedule
+    question: What happens if an epoch starts 10, 30 or 90 s behind schedule?
+    profile: mainnet-2026
+    nodes: { consensus: 13, collection: 0, execution: 0, verification: 0, access: 0 }
+    seeds: 1..3
+    duration: { epochs: 1 }
+    epoch: { views: 250, target-view-time: 800ms }
+    sweep: { epoch.behind-schedule: [10s, 30s, 90s] }
