@@ -66,14 +66,15 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
 
     /// <summary>A line is short, and the table has the rest. It has the harms that are graver than a stall, two more
     /// facts with one cause of a stall, the nodes' fates and the plan's steps. After a halt or a divergence, only
-    /// losses and fates still matter. A stall implies the waits and the failed views.</summary>
+    /// losses and fates still matter. A stall in every run implies the waits and the failed views.</summary>
     private static IEnumerable<Fact> KeepMain(IEnumerable<Fact> own)
     {
         Fact[] grave = [.. own.Where(fact => fact.Rank < OutcomeRank.Stall)], rest = [.. own.Except(grave)];
         if (grave.Any(fact => fact.IsFatal))
             return [.. grave, .. rest.Where(fact => fact.Rank is OutcomeRank.Losses).Take(1),
                 .. rest.Where(fact => fact.IsAsked)];
-        if (rest.Any(fact => fact.Rank is OutcomeRank.Stall)) rest = Array.FindAll(rest, fact => !fact.IsMeasure);
+        if (rest.Any(fact => fact is { Rank: OutcomeRank.Stall, Count.Share: 1 }))
+            rest = Array.FindAll(rest, fact => !fact.IsMeasure);
         Fact? explained = Array.Find(rest, fact => fact is { Rank: OutcomeRank.Stall, Cause: not "" });
         return [.. grave, .. rest.Where((fact, i) => i < 2 || fact.IsStep || fact.IsAsked)
             .Select(fact => fact.Rank is OutcomeRank.Stall && fact != explained ? fact with { Cause = "" } : fact)];

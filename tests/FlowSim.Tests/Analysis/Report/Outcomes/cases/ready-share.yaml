@@ -1,4 +1,4 @@
-# opens: The chain was interrupted longest at \S+67%
+# opens: Finalization or sealing stalled longest at strategy share 67%
 # says: 67%: .*activated at (2(\.\d)? min|1\d\d s).* 90%: .*activated at [89](\.\d)? min
 # says: At every level, [^.]*were refused
 format: 2
