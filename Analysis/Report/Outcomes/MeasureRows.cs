@@ -63,7 +63,8 @@ internal sealed class MeasureRows(ScenarioResult result)
         {
             yield return CountRow(Slow, run => run[TransactionHarm.Slow.Name]);
             yield return CountRow("still unsealed at the end", run => run.Health!.LongestWaits?.Overdue ?? 0)
-                with { IsPart = true };
+                with
+            { IsPart = true };
         }
 
         yield return CountRow("Refused transactions", run => run.Health!.Fates!.Refused);
@@ -90,7 +91,8 @@ internal sealed class MeasureRows(ScenarioResult result)
         {
             yield return MakeRow(median);
             yield return MakeRow("after the disturbance", sample => waits.ReadLastingChange(sample)?.After.Median)
-                with { IsPart = true };
+                with
+            { IsPart = true };
             yield return MakeRow($"{(waits.HasLongest ? "Longest" : "Highest")} {waits.TailName}", waits.ReadTail);
         }
 

@@ -32,7 +32,7 @@ public sealed class UntabledFigureTests
 
     [TestCase(Offline + "sets: [{ name: alpha }, { name: beta, hotstuff-min-timeout: 4s }]",
         @"(?<=stalled for [^;]* in )\d(?= of 8)", "0", "wrong count of stalled runs")]
-    [TestCase(Slow, @"(?<=and by )\d", "9$&", "not the worst drift")]
+    [TestCase(Slow, @"(?<=[(]by )\d", "9$&", "not the worst drift")]
     [TestCase(Late, @"(?<=ended (up to )?)\d", "9$&", "not the epoch's end")]
     [TestCase(Restarts, @"(?<=over |Within )\d", "9$&", "not the window")]
     [TestCase(Return, "back at 70", "back at 10", "not the time of a fate")]
