@@ -62,8 +62,7 @@ internal sealed class MeasureRows(ScenarioResult result)
         if (Runs.Any(run => run[TransactionHarm.Slow.Name] is not null))
         {
             yield return CountRow(Slow, run => run[TransactionHarm.Slow.Name]);
-            yield return CountRow("still unsealed at the end", run => run.Health!.LongestWaits?.Overdue ?? 0)
-                with
+            yield return CountRow("still unsealed at the end", run => run.Health!.LongestWaits?.Overdue ?? 0) with
             { IsPart = true };
         }
 
@@ -90,8 +89,7 @@ internal sealed class MeasureRows(ScenarioResult result)
         if (waits is { Median: { } median })
         {
             yield return MakeRow(median);
-            yield return MakeRow("after the disturbance", sample => waits.ReadLastingChange(sample)?.After.Median)
-                with
+            yield return MakeRow("after the disturbance", sample => waits.ReadLastingChange(sample)?.After.Median) with
             { IsPart = true };
             yield return MakeRow($"{(waits.HasLongest ? "Longest" : "Highest")} {waits.TailName}", waits.ReadTail);
         }
