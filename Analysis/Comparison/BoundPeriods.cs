@@ -21,6 +21,8 @@ internal static class BoundPeriods
         Measurement[] all = [.. runs, .. references];
         // What time compression hides stays unknown, although the time after the disturbance is measured.
         if (Array.Exists(all, run => run.Biased.Unmeasured.Contains(limit.Metric.Name))) return [];
+        // A stored study keeps the verdict on the whole run that it had.
+        if (Array.Exists(all, run => run.Lacks(NotStored.WorstPeriod))) return [];
         return Array.Exists(all, run => run.IsDisturbed) ? PeriodMetrics.OfBounds : [];
     }
 
@@ -37,8 +39,7 @@ internal static class BoundPeriods
         string worstName = limit.In(Period.Worst).Metric.Name, afterName = limit.In(Period.After).Metric.Name;
         Bounded after = periods.LastWindow.Where(value => value.Name == afterName)
             .Select(value => (Bounded?)value.Number).FirstOrDefault() ?? run.Find(afterName) ?? whole;
-        Bounded worst = run.Find(worstName)
-            ?? (run.Lacks(NotStored.WorstPeriod) ? whole with { Bound = Bound.AtLeast } : after);
+        Bounded worst = run.Find(worstName) ?? after;
         MetricValue[] standIns = [new(worstName, worst.Value, worst.Bound), new(afterName, after.Value, after.Bound)];
         return run with { Periods = periods with { Values = [.. standIns, .. periods.Values] } };
     }

@@ -36,10 +36,12 @@ internal static class UnequalDisturbances
 /// <summary>For how long a set's typical run has a temporary disturbance, and how many faults it has.</summary>
 internal readonly record struct DisturbedTime(double Seconds, int Faults)
 {
-    /// <summary>Null without temporary disturbances.</summary>
+    /// <summary>Null without temporary disturbances, or if the runs lack the worst period that would replace them.
+    /// </summary>
     public static DisturbedTime? Of(IEnumerable<Measurement> runs)
     {
-        RunPeriods[] disturbed = [.. runs.Select(run => run.Periods).OfType<RunPeriods>().Where(run => run.HasDuring)];
+        RunPeriods[] disturbed = [.. runs.Where(run => !run.Lacks(NotStored.WorstPeriod))
+            .Select(run => run.Periods).OfType<RunPeriods>().Where(run => run.HasDuring)];
         if (Median.Of([.. disturbed.Select(run => run.DuringSeconds)], "s") is not { } typical) return null;
         return new DisturbedTime(typical.Value,
             disturbed.Max(run => run.Disturbances.Count(disturbance => disturbance.Kind is DisturbanceKind.Fault)));

@@ -16,6 +16,12 @@ internal sealed class Places(ScenarioResult result, ReadoutNames names)
         let isOfAllSets = sets.Count() == result.Sets.Count && sets.Key is not ""
         select ((isOfAllSets ? "" : names.Span([.. sets])) + sets.Key).Trim());
 
+    /// <summary>What follows the label of sets that need a change to flow-go, unless all sets do.</summary>
+    public string MarkIfNotInFlowGo(IEnumerable<FindingScope> scopes) =>
+        result.Sets.Any(result.IsInFlowGo) && !scopes.Any(scope => result.IsInFlowGo(scope.Set!))
+            ? ArmLabels.NotInFlowGo
+            : "";
+
     /// <summary>The phrase that names a finding's condition and stratum.</summary>
     public static string Under(ScenarioResult result, FindingScope scope) =>
         MetricFormatter.Under(result.AsSampled(scope).Condition ?? result.Conditions[0], result)

@@ -94,6 +94,8 @@ internal sealed class HarmFacts(Outcomes outcomes)
         RoleDivergence role = DivergenceFigures.Leading(result.Divergence!, arm);
         Figure nodes = DivergenceFigures.PerUpgrade(arm, role);
         string mean = arm.Runs > 1 ? " on average" : "";
+        // Where nodes keep diverging, the count depends on how long they were observed.
+        mean += PeriodText.Over(result.Divergence!, [arm]);
         return fact with { Size = nodes, Sequel = $" ({nodes} {Strings.NodesOf(role.Role)}{mean})" };
     }
 

@@ -149,7 +149,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
 
     private Prose WriteLine(List<FindingScope> scopes, ILookup<FindingScope, Fact> facts)
     {
-        string name = places.Name(scopes);
+        string name = places.Name(scopes) + places.MarkIfNotInFlowGo(scopes);
         IEnumerable<Prose?> clauses = facts[scopes[0]].Select(fact =>
             Tell([.. scopes.Select(scope => facts[scope].First(other => other.Likeness == fact.Likeness))]));
         return $"{name}: {Prose.Join("; ", clauses.Prepend(Denial(scopes[0])).OfType<Prose>())}";

@@ -27,8 +27,8 @@ internal static class BoundText
     {
         Measurement[] runs = [.. bound.Check.Runs.Select(check => check.Run).OfType<Measurement>()];
         if (!Array.Exists(runs, run => run.IsDisturbed)) return "";
-        if (bound.Check.Bound.Limit.IsOfWholeRun) return " over the whole run";
-        return bound.Period is { } period ? When(period, runs) : "";
+        if (bound.Period is { } period) return When(period, runs);
+        return PeriodMetrics.HasPeriods(bound.Metric) && bound.Value is not null ? " over the whole run" : "";
     }
 
     /// <summary>The last two minutes stand in for the time after the recovery in a run that does not settle.</summary>

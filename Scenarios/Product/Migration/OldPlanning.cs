@@ -24,6 +24,9 @@ internal static class OldPlanning
     /// <summary>In a scenario with <c>compressed</c>, a spork's preparation stood for its simulated length.</summary>
     public static bool PreparesSporksInRealTime => IsBefore0130;
 
+    /// <summary>An expectation without <c>in</c> covered no condition.</summary>
+    public static bool ExpectsOnlyInBaseCase => IsBefore0130;
+
     /// <summary>Studies must be planned again from their files.</summary>
     public static bool StoredNoPlans => Release < new Version(0, 5, 0);
 

@@ -51,7 +51,7 @@ internal static class RecordMigration
         // Releases before 0.9.0 stored this 0 for a schedule that they did not judge.
         if (run[ScheduleDrift.OffSchedule.Name] is 0 && run[ScheduleDrift.Drift.Name] is null)
             run = run with { Values = [.. run.Values.Where(value => value.Name != ScheduleDrift.OffSchedule.Name)] };
-        run = CountRefusalsAsLost(run.WithoutUnobservedZeros());
+        run = run.WithoutUnobservedZeros();
         return run with
         {
             Health = HealthMigration.Migrate(run, end),
@@ -61,14 +61,6 @@ internal static class RecordMigration
 
     private static RunRecord Complete(RunRecord record) =>
         record with { Measurement = Complete(record.Measurement, new SimTime(record.EndedAtNanoseconds)) };
-
-    /// <summary>Before format 5, <c>tx-lost</c> left them out.</summary>
-    private static Measurement CountRefusalsAsLost(Measurement run) =>
-        run.Health?.Fates is not { Refused: > 0 } fates ? run : run with
-        {
-            Values = [.. run.Values.Select(value =>
-                value.Name == LossMetrics.Lost.Name ? value with { Value = fates.FailedShare } : value)],
-        };
 
     private static JsonNode MigrateRows(JsonNode run, string format)
     {

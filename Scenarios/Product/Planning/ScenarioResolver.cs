@@ -135,15 +135,20 @@ internal sealed class ScenarioResolver(Closure files, int format)
         return written.Expanded is null ? scenario : ScenarioPremises.Described(scenario, written.Expanded.Details);
     }
 
-    /// <summary>An expected downtime is a weighted sum, so its bound judges one of the terms only if it names that.
-    /// </summary>
     private static Expectation[] ResolveExpectations(WrittenScenario written) =>
     [
         .. from bound in AmbiguousBound.Mark([.. written.Expectations.Select(expected => expected.Written!)])
-           let isOfSum = bound.Limit.Metric == WindowMetrics.Downtime && !bound.HasConditions
-           let terms = Chances.Of(written.Conditions).All.Select(chance => chance.Condition)
-           select Expectation.Of(bound) with { NotIn = isOfSum ? [.. terms] : [] },
+           select Expectation.Of(bound) with { NotIn = bound.HasConditions ? [] : [.. ListExempt(bound, written)] },
     ];
+
+    /// <summary>An expected downtime is a weighted sum, so its bound judges one of the terms only if it names that.
+    /// </summary>
+    private static IEnumerable<string> ListExempt(WrittenLimit bound, WrittenScenario written)
+    {
+        if (OldPlanning.ExpectsOnlyInBaseCase) return written.Conditions.Select(condition => condition.Name.Text);
+        if (bound.Limit.Metric != WindowMetrics.Downtime) return [];
+        return Chances.Of(written.Conditions).All.Select(chance => chance.Condition);
+    }
 
     /// <summary>Notes on what was probably not meant as it was written.</summary>
     private IEnumerable<string> FindNotes(WrittenScenario written, WrittenScenario unexpanded) =>

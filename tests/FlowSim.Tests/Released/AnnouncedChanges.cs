@@ -21,6 +21,7 @@ internal static class AnnouncedChanges
         @"result\.json: \S*\.(adjustedP|seedsNeeded): ",
 
         // A sweep of the environment ranks no level.
+        EnvironmentSweep + "the verdict favours other sets",
         EnvironmentSweep + @"\S*\.(decision|contrasts|drawbacks|versusBaseline\.(verdict|isHigherBetter|direction))\b",
 
         // A file of format 1 gets the usual CSV files, and plots only with --figures.
@@ -31,6 +32,19 @@ internal static class AnnouncedChanges
         // It is judged like a file of format 2, so its halt fails and hides the latency that it expects.
         @"^run first\.yaml: exit code 1 instead of 0 ",
         @"^first/halted/result\.json: \S*\.(status|exitCode|missed|bounds\[0\]\.(verdict|cause|censoring)): ",
+
+        // The period worst can be censored too, and decides a plain bound in a disturbed run.
+        @"all-runs\.csv: row \S+ #1, censored: '[^']*:worst",
+        @"^(first/halted/result|nightly/losses/result|nightly/check)\.json: \S*\.bounds\[\d\]\.(value|message): ",
+
+        // tx-lost includes refusals, and failed scripts are a symptom.
+        @"^nightly\S*\.(csv|json): .*tx-lost",
+        @"^nightly/losses/result\.json: \S*\.estimates\[5\]\.",
+        @"^nightly\S*\.csv: row losses,\S*outage,2\S* #1, (value|symptoms[^:]*): '3' instead of '2'",
+
+        // The share of unsealed transactions includes those of the warm-up.
+        @"^nightly/losses/result\.json: \S*\.(findings\[1\]\.evidence\.value|symptoms\[1\]\.size): 0\.356",
+        @"^nightly/check\.json: \.newSeeds\[1\]\.finding: .* 35% of transactions",
 
         // Verifiers that stop are marked as not in flow-go, which replaces the warning verifiers-stop.
         @"result\.json: \S*\.(isInFlowGo|inFlowGo): false instead of true",

@@ -3,7 +3,7 @@ using static FlowSim.Tests.Released.StoredStudyTests;
 
 namespace FlowSim.Tests.Released;
 
-/// <summary>Records of format 4 and shards of format 2 open, and what they lack meets no bound.</summary>
+/// <summary>Records of format 4 and shards of format 2 open with the verdicts that they had.</summary>
 public sealed class FourthFormatTests
 {
     [TestCase("whole"), TestCase("sharded")]
@@ -13,7 +13,7 @@ public sealed class FourthFormatTests
         string folder = Opened(then, "results", "45a8c3");
         JsonNode result = Scenario(Path.Combine(folder, scenario));
 
-        Assert.That(result["bounds"]!.AsArray().Select(bound => $"{bound!["verdict"]} {bound["cause"]}"),
-            Is.EqualTo(["missed ", "unknown not-stored"]));
+        Assert.That(result["bounds"]!.AsArray().Select(bound => $"{bound!["verdict"]} {bound["period"]}"),
+            Is.EqualTo(["missed ", "met "]));
     }
 }

@@ -6,18 +6,13 @@ namespace FlowSim.Tests.Released;
 internal static class MigratedRecord
 {
     /// <summary>A record file's JSON, with today's rows.</summary>
-    /// <remarks>It also gets the two corrections that follow from its other values.</remarks>
+    /// <remarks>It also gets the worst two minutes that its whole run implies.</remarks>
     public static JsonNode Stored(string file)
     {
         JsonNode record = JsonNode.Parse(RecordMigration.MigrateText(File.ReadAllText(file)))!;
         if (record["health"] is not { } health) return record;
         if ((double?)health["unsealedShare"] is > 0.1 and var share && !((double?)health["worstLoss"]?[0] > 0.1))
             health["worstLoss"] = new JsonArray(share);
-        if (health["fates"] is not JsonArray fates || record["metrics"]!["tx-lost"] is not { } lost) return record;
-
-        double failed = fates[2]!.AsArray().Sum(loss => (double)loss![1]!);
-        JsonNode value = lost is JsonObject ? lost["atLeast"]! : lost;
-        value.ReplaceWith(failed / (failed + (double)fates[0]! + (double)fates[1]!));
         return record;
     }
 

@@ -20,11 +20,11 @@ public sealed class SymptomCaseTests
         SharedSymptom[] all = [.. Own(Result(Small, Load, "duration: 300s",
             "faults: [ { slow-node: { factor: 100 }, of: { role: execution }, during: 70s.. } ]"))];
         Assert.That(all.Select(one => one.Kind), Is.EqualTo([UnsealedTransactions, SymptomKind.Overload]));
-        Assert.That(all[0].Worst.Size!.Value.Value, Is.InRange(0.7, 0.9));
+        Assert.That(all[0].Worst.Size!.Value.Value, Is.InRange(0.55, 0.7));
         Assert.That(all.Select(one => one.Worst.Cause?.Cause), Has.All.EqualTo(StallCause.SlowExecution));
     }
 
-    [TestCase(UnsealedTransactions, Faster, "processing: { execute-block: 600ms }")]
+    [TestCase(SymptomKind.Overload, Faster, "processing: { execute-block: 600ms }")]
     [TestCase(NodesBehind, Faster, "processing: { execute-block: 200ms }",
         "faults: [ { slow-node: { factor: 3 }, of: { nodes: [execution-001] }, during: 0s.. } ]")]
     [TestCase(UnverifiedSeals, "processing: { verify-chunk: 2s }", "sets: [ { name: shipped }, "
@@ -33,8 +33,7 @@ public sealed class SymptomCaseTests
     {
         ScenarioResult result = Result([Small, Load, Epoch, "duration: 240s", .. keys]);
         Assert.That(result.SymptomsOf("shipped"), Is.Empty);
-        object[] kinds = kind is UnsealedTransactions ? [kind, SymptomKind.Overload] : [kind];
-        Assert.That(Own(result, sample: 1).Select(one => one.Kind), Is.EqualTo(kinds));
+        Assert.That(Own(result, sample: 1).Select(one => one.Kind), Is.EqualTo([kind]));
     }
 
     [TestCase("150s")]

@@ -164,7 +164,7 @@ public sealed class DivergenceOutputTests
         var answer = Answered.Of(conditions);
         Assert.That(answer.Result.Findings.Where(one => one.Code is "divergence")
             .Select(one => (one.Scope.Condition, one.Evidence.Runs)), Is.EqualTo([("crashy", 2)]));
-        Assert.That(answer.Parts.Answer, Has.Some.Match("'crashy', nodes diverged in 2 of 2 runs"));
+        Assert.That(answer.Parts.Answer, Has.Some.Match("^Nodes diverged in 2 of 2 runs .* under condition 'crashy'"));
         Assert.That(File.ReadLines(Path.Combine(conditions.Derived, "divergence-cases.csv")),
             Has.Exactly(2).Match("^tiny@crashy,base,.*,restart,.*,diverged,"));
     }

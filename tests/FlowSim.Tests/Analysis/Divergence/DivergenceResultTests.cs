@@ -165,7 +165,7 @@ internal sealed class DivergenceResultTests
             StatementWriter.WriteTerminal(terminal, statement, null);
             Assert.That(terminal.ToString().Split('\n'), Has.All.Length.AtMost(100));
             DivergenceArm[] halted = [.. result.Arms.Where(arm => arm.Halts.Count > 0)];
-            Assert.That(statement.Lines.Any(line => line.Contains("ealing halted", StringComparison.Ordinal)),
+            Assert.That(statement.Lines.Any(line => line.Contains("inalization halted", StringComparison.Ordinal)),
                 Is.EqualTo(halted.Length > 0), terminal.ToString());
             Assert.That(statement.Diagnostics.Where(one => one.Code is "halt").SelectMany(one => one.Occurrences)
                     .Select(one => (one.Scope.Set, one.Evidence.Runs)),

@@ -110,7 +110,7 @@ public sealed class ExposureTests
                 upgrade-study: { strategies: [{{strategy}}], change: { {{change}} }, rollout: { over: 90s } }
             """, "--seeds", "2");
         string period = PeriodText.Length(answer.Result.Divergence!);
-        Assert.That(answer.Result.Answer, Does.Contain($"per upgrade over {period}"));
+        Assert.That(answer.Result.Answer, Does.Contain($"on average over {period}"));
         Assert.That(answer.Table.Caption, Does.EndWith($"observed for {period}"));
         Assert.That(PeriodOf(answer), Does.Contain(cause).IgnoreCase.And.Contain(period));
         ArmExposure exposure = answer.Arm(strategy).Exposure!;
@@ -235,7 +235,8 @@ public sealed class ExposureTests
                   verifiers: like-execution
                   restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 }, returns-with: new-image }
             """, "--seeds", "2");
-        Assert.That(answer.Result.Answer, Does.Match("diverged in 0 of 2 runs at time offline 2s and in 2 of 2 at 1m"));
+        Assert.That(answer.Result.Answer, Does.Match("^Nodes diverged in 2 of 2 runs .* time offline 1m")
+            .And.Match(@"risk per exposed start is \d\d% with 2s and 100% with 1m"));
     }
 
     [TestCase("calm", "stalling"), TestCase("stalling", "calm"), Long]

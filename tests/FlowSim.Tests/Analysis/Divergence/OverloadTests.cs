@@ -39,7 +39,7 @@ public sealed class OverloadTests
                 scenario.All("problems").Select(one => $"{one.Text("kind")}:{one.Text("metric")}"))),
             Is.EqualTo((string[])["overload:", "overload:execution-load"]));
         string output = tiny.AsTyped("run").Output;
-        Assert.That(Regex.Count(output, @"\[overload\]$", RegexOptions.Multiline), Is.EqualTo(2));
+        Assert.That(Regex.Count(output, @"\[overload\] +yes$", RegexOptions.Multiline), Is.EqualTo(2));
         string[] summary = tiny.Run().Output.Split("\nSummary\n")[1].Split('\n');
         Assert.That(summary[0], Does.Match("^slower +unsealed-transactions; overload; nodes-behind; "));
         Assert.That(summary[1], Does.Match("^grid +overload; "));

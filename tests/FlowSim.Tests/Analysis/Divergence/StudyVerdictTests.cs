@@ -57,8 +57,8 @@ public sealed class StudyVerdictTests
             Is.EqualTo(nodes.GetProperty("high").GetDouble()).Within(1e-9), "and has its interval");
 
         string answer = result.Text("answer")!;
-        Assert.That(answer, Does.StartWith("Nodes diverged with hcu:")
-            .And.Contain("\nNo node diverged with protocol-version (not in flow-go)"));
+        Assert.That(answer, Does.Match(@"^Nodes diverged in \d+ of 10 runs .* with hcu\.")
+            .And.Match(@"protocol-version \(not in flow-go\): no node diverged"));
         Assert.That(tiny.PartsShown().Answer, Is.EqualTo(answer.Split('\n')));
         Assert.That(output, Does.Match(@"(?m)^ +protocol-version.* better$"));
         Assert.That(output, Does.Contain("All verdicts are final"));
@@ -82,7 +82,7 @@ public sealed class StudyVerdictTests
         JsonElement result = tiny.Result();
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed), error);
         Assert.That(result.All("problems").Where(one => one.Text("kind") is "expectation-missed")
-            .Select(one => one.Text("set")), Is.EqualTo((string[])[Hcu]));
+            .Select(one => one.Text("set")), Is.EqualTo((string[])[Hcu, Hcu]), "also under the condition");
         Assert.That(result.All("limits").Select(one => one.Text("set")), Is.Not.Empty.And.All.EqualTo(Hcu));
         Assert.That(result.All("contrasts").Select(one => one.Text("condition")).Distinct(),
             Is.EqualTo((string[])["calm", "slow"]));

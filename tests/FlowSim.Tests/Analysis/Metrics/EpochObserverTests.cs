@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Causes;
 using FlowSim.Tests.ProtocolState;
 using FlowSim.Tests.Worlds;
 
@@ -43,13 +44,18 @@ internal sealed class EpochObserverTests
     private static double Shares((int Node, ulong Key, bool HasShare)[] before,
         (int Node, ulong Key, bool HasShare)[] after, params NodeFault[] faults)
     {
-        var observer = new EpochObserver(FiveRoles.Spec with { NodeFaults = faults });
+        RunSpec spec = FiveRoles.Spec with { NodeFaults = faults };
+        BeaconKeyWatch keys = new(spec, new CourseRecorder(new NodeDirectory(spec)));
+        var observer = new EpochObserver(spec);
+        observer.Use(keys);
+        keys.Follow(SomeEpochs.In(EpochPhase.Setup).Epochs, SimTime.Zero);
         foreach ((int node, ulong key, bool has) in before)
             Say(1, node, new Notice.DkgEnded(2, key, has));
         KeyValueSnapshot committed = SomeEpochs.In(EpochPhase.Committed);
         Block root = Block.Root(new View(500));
         Block block = Block.On(new View(501), root, QuorumCertificate.Trusted(root.View, root.Id), new NodeId(0), 0);
         Say(2, 0, new Notice.StateChanged(block, SomeEpochs.In(EpochPhase.Setup), committed));
+        keys.Follow(committed.Epochs, SimTime.FromSeconds(2));
         foreach ((int node, ulong key, bool has) in after)
             Say(3, node, new Notice.DkgEnded(2, key, has));
         var sheet = new MetricSheet();
@@ -57,7 +63,10 @@ internal sealed class EpochObserverTests
         return sheet.Measured(MetricCatalogue.All)
             .Single(value => string.Equals(value.Name, EpochMetrics.DkgShares.Name, StringComparison.Ordinal)).Value;
 
-        void Say(long second, int node, Notice notice) =>
+        void Say(long second, int node, Notice notice)
+        {
             observer.On(new TraceEvent(SimTime.FromSeconds(second), new NodeId(node), notice));
+            keys.On(node, notice, SimTime.FromSeconds(second));
+        }
     }
 }

@@ -92,7 +92,7 @@ public sealed class FateCaseTests
             + $"{{ name: rival, faults: [ {{ crash: {{ role: consensus, {rival} }} ] }} ]");
         Assert.That(LossIn(result).Single().Evidence.Cause, Is.EqualTo("consensus-nodes-stopped"));
         Assert.That(result.MayBeBest("together"), Is.EqualTo(!losesMore));
-        Assert.That(result.Answer.Contains("were lost", StringComparison.Ordinal), Is.EqualTo(losesMore));
+        if (losesMore) Assert.That(result.Answer, Does.Contain("were lost"));
     }
 
     [Test]

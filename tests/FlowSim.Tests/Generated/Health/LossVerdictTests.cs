@@ -79,7 +79,7 @@ public sealed class LossVerdictTests
         ScenarioResult result = Simulated("seeds: 1..4", "decides: [sealing-lag]", $"sets: [ {Slow}, {Lossy}, "
             + "{ name: worse, faults: [ { crash: { role: collection }, during: 60s..100s } ] } ]");
         long most = result.SamplesOf("lossy").Single().Runs.Max(run => run.Health!.Fates!.Failed);
-        Assert.That(result.Answer, Does.Contain($", and up to {most} with lossy"));
+        Assert.That(result.Answer, Does.Contain($"lossy: up to {most} of "));
     }
 
     /// <summary>A study whose runs each refused so many of 230 transactions, by set and seed.</summary>

@@ -17,7 +17,8 @@ public sealed class LostTransactionTests
             + "{ name: slow, pipeline: { switches: { builder-max-collection-size: 1 } } } ]");
         string[] pools = ["tx full-transaction-pool", "guarantees full-guarantee-pool"];
         Assert.That(Causes(DropFindings.Code), Is.EqualTo(pools));
-        Assert.That(Causes("unsealed-transactions"), Is.EqualTo(pools.Append("slow collection-size-limit")));
+        Assert.That(Causes("unsealed-transactions"), Is.EqualTo(pools));
+        Assert.That(Causes("overload"), Has.Member("slow collection-size-limit"));
         Assert.That(result.Sets.Where(set => result.LosesMore(set)), Is.EqualTo(["tx", "guarantees"]));
 
         IEnumerable<string> Causes(string code) => result.Findings.Where(one => one.Code == code)
@@ -32,7 +33,7 @@ public sealed class LostTransactionTests
             Load("rate: 0, arrivals: constant, steps: [ { rate: 20, during: 10s..20s } ]", switches));
         Measurement run = result.Samples[0].Runs[0];
         Assert.That(run["tx-dropped"], Is.Positive.And.EqualTo(200 * run["tx-unfinished"]).Within(1e-6));
-        Assert.That(result.Answer, Does.Match(@"full pools drop \d+ transactions"));
+        Assert.That(result.Answer, Does.Match($@"{run["tx-dropped"]} of 200 transactions were lost, as .* full"));
     }
 
     [Test]

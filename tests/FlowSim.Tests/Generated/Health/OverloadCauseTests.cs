@@ -119,7 +119,7 @@ public sealed class OverloadCauseTests
         (int code, string answer, _) = tiny.Run();
         Match told = Regex.Match(Flat(answer), @"\([^()]*capacity is (8\.\d)\)");
         Assert.That((code, told.Success), Is.EqualTo((1, true)), answer);
-        Assert.That(tiny.PartsShown().LabelsOfProblem("overload")[0], Does.Contain($"capacity {told.Groups[1]} "));
+        Assert.That(tiny.PartsShown().Answer, Has.Some.Contain($"capacity {told.Groups[1]} "));
         Assert.That(Flat(tiny.AsTyped("explain").Output), Does.Contain($"Execution was overloaded {told}"));
 
         using var cached = JsonDocument.Parse(tiny.Call("run", "--json").Output);

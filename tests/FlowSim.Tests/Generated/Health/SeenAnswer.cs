@@ -19,6 +19,7 @@ internal sealed class SeenAnswer
         [SymptomKind.EpochFallback] = "epoch fallback mode",
         [SymptomKind.UnverifiedSeals] = "sealed unverified",
         [SymptomKind.UnsealedTransactions] = "transactions were (not sealed|sealed late)",
+        [SymptomKind.FailedScripts] = "of scripts failed",
         [SymptomKind.Overload] = "(was|were) overloaded",
         [SymptomKind.CrashLoop] = "crashed repeatedly",
         [SymptomKind.CalledOff] = "called off",

@@ -55,7 +55,9 @@ public sealed class SymptomPropertyTests
         {
             // These crashes also stall sealing. CrashLoopTests has a crash loop as the only symptom.
             // These overloads also cost transactions. OverloadCauseTests has milder ones.
-            Assert.That(all.SelectMany(one => one.Audit.Gravest).Union([SymptomKind.CrashLoop, SymptomKind.Overload]),
+            // These clients send no scripts. LossGateTests has failed ones.
+            Assert.That(all.SelectMany(one => one.Audit.Gravest)
+                    .Union([SymptomKind.CrashLoop, SymptomKind.Overload, SymptomKind.FailedScripts]),
                 Is.EquivalentTo(Enum.GetValues<SymptomKind>()));
             Assert.That(all.Where(one => one.Audit.Gravest.Any()).Select(one => one.Kind).Distinct(),
                 Is.EquivalentTo(Enum.GetValues<StudyKind>()));

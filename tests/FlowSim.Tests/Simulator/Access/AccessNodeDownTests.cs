@@ -13,7 +13,7 @@ public sealed class AccessNodeDownTests
     public void Its_clients_wait_and_that_counts(string during, int most, string? missed)
     {
         using Tiny tiny = Of($"access }}, during: {during}",
-            $"expect: [ {{ metric: tx-finality-p50, max: {most} }} ]");
+            $"expect: [ {{ metric: tx-finality-p50:run, max: {most} }} ]");
         (int code, _, string error) = tiny.Run();
         Assert.That(error, missed is null ? Is.Empty : Does.Contain($"seed 1 {missed}"));
         Assert.That(code, Is.EqualTo(missed is null ? ExitCode.Ok : ExitCode.ExpectationMissed));

@@ -74,7 +74,7 @@ public sealed class ProcedureTests
 
         using Tiny tiny = new(Scripted());
         Assert.That(With(Slow, () => tiny.AsTyped("run", "--workers", "1")).Output,
-            Does.Match(@" 17\d s\)? \[procedure-overrun\]"));
+            Does.Match(@"procedure overran \(by up to 17\d s\)"));
 
         static Steps Slow(Operators operators)
         {

@@ -79,7 +79,8 @@ public sealed class RuleRolloutTests
         ScenarioResult result = Simulate.Yaml(SomeRules.Scenario("").Replace("1..2", "1"))
             .Scenarios.Single() with
         { RuleRollouts = [new RuleRollout("base", true, changesLeaders, 4, isDisputed ? 4 : 0, halts)] };
-        Assert.That(ResultText.Of(result).Details, Has.One.StartsWith($"base: The new rules (not in flow-go) {said}"));
+        Assert.That(ResultText.Of(result).ListSentences(Section.Reasons),
+            Has.One.StartsWith($"base: The new rules (not in flow-go) {said}"));
     }
 
     [TestCase(", rollouts: [ { image: new, of: { nodes: [consensus-001] }, from: 10s, window: 20s } ]", true)]

@@ -105,7 +105,8 @@ public sealed class BoundPropertyTests
         foreach (string report in (string[])[summary, job.JUnit().Descendants("system-out").Single().Value])
         {
             IEnumerable<string> told = Regex.Matches(report, "(met|missed|unknown): (?:expect|limit) (.+?)"
-                    + "(?: in the (?:worst|last) two minutes| after the recovery| at the end of the runs)?: ")
+                    + "(?: in the (?:worst|last) two minutes| after the recovery"
+                    + "| at the end of the runs| over the whole run)?: ")
                 .Select(line => $"{line.Groups[1].Value} {line.Groups[2].Value}");
             Assert.That(told, Is.EquivalentTo(bounds.Fields("verdict", "bound")));
         }

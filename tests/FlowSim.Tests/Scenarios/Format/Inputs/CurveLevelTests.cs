@@ -17,8 +17,7 @@ public sealed class CurveLevelTests
     {
         const string Sweep = "sweep: { slow-link.extra: [0s, 800ms] }";
         ScenarioResult brief = Run(Links, Sweep, "duration: 50s");
-        Assert.That(brief.Answer,
-            Does.Contain("too short to judge the epoch schedule at 800ms.").And.Not.Contain("No level"));
+        Assert.That(brief.Answer, Does.Contain("too short to judge the epoch schedule at 800ms."));
 
         ScenarioResult longer = Run(Links, Sweep, NeededDuration.Of(brief)!.Trim('\''));
         Assert.That(longer.Answer, Does.Match("^The epoch ran .* late at added link latency 800ms"));

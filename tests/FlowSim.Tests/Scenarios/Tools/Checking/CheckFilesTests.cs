@@ -45,7 +45,7 @@ public sealed class CheckFilesTests
         Assert.That(failure.Parent!.Attribute("name")!.Value, Is.EqualTo("slow"));
         Assert.That(failure.Value, Does.StartWith(failure.Attribute("message")!.Value)
             .And.Contain("lost-views [per 1000]: baseline ").And.Contain("expectation missed: mean-view-time"));
-        Assert.That(Text("check.md"), Does.StartWith("### s.yaml: 2 of 4 runs differ from s.baseline; missed ")
+        Assert.That(Text("check.md"), Does.StartWith("### s.yaml: 2 of 4 runs differ from s.baseline; did not meet ")
             .And.Contain("\n- tiny, set slow: traces differ in 2 of 2 runs").And.Contain("| lost-views [per 1000] ")
             .And.Contain("expectation missed: mean-view-time").And.Contain("--accept"));
         Assert.That(Json("runs").EnumerateArray().Select(run => run.GetProperty("state").GetString()),

@@ -125,14 +125,15 @@ internal sealed class CheckTests : AcceptedNight
     }
 
     [Test]
-    public void Nothing_is_expected_of_other_worlds()
+    public void An_expectation_covers_a_new_condition()
     {
         Edit(Night.Scenario, "    expect:", """
                 conditions: [ { name: cut, faults: [ { crash: { role: consensus, count: 1 }, during: 5s.. } ] } ]
                 expect:
                   - { metric: lost-views, max: 50 }
             """);
-        Assert.That(Check().Error, Does.Contain("tiny@cut, set base: 2 runs are new").And.Not.Contain("missed"));
+        Assert.That(Check().Error, Does.Contain("tiny@cut, set base: 2 runs are new")
+            .And.Contain("tiny@cut, set base: did not meet the expected lost-views"));
     }
 
     [Test]
