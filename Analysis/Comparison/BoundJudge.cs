@@ -205,7 +205,9 @@ internal sealed record BoundJudge(bool IsExpectation)
     private Bounded? Read(SetLimit bound, Measurement run)
     {
         Limit limit = bound.Limit;
-        bool isCutShort = !MayHalt && CensoredValues.IsHalted(run);
+        // A halt that the scenario's own steps repair is its subject.
+        bool isCutShort = !MayHalt && CensoredValues.IsHalted(run)
+            && (Harm.EndsHalted(run) || run.Health?.Repairs is null or []);
         if (IsOfEachRun(bound) && !isCutShort) return limit.ValueOf(run);
         return CensoredValues.Find(limit.Judged(run), limit.Metric.Name);
     }

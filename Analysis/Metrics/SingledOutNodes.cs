@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Measures;
-using FlowSim.Contracts;
 using FlowSim.Faults;
 using FlowSim.Specs;
 using FlowSim.Upgrades;

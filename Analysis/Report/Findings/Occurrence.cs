@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 

@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Prose;
 using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;

@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static FlowSim.Analysis.Report.ContrastText;
 using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;

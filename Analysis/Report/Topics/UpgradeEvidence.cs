@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.DivergenceText;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;

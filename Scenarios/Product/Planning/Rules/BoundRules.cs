@@ -11,6 +11,8 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Finds the bounds that no value of their metric can break.</summary>
 internal static class BoundRules
 {
+    public static IEnumerable<Note> Ambiguous(PlannedRun[] sets) => AmbiguousBound.Notes(sets[0].Scenario);
+
     /// <summary>The metrics that can be negative although their best value is not 0.</summary>
     private static readonly MetricDefinition[] Signed = [EpochMetrics.JoinerMargin, EpochMetrics.EjectedHeard];
 

@@ -76,7 +76,7 @@ internal static class PlanRules
         new Refused<PlannedRun[]>(QuestionRules.Metrics),
         new Refused<PlannedRun[]>(ClusterRules.Unreached),
         new Refused<RunsOfVariants>(QuestionRules.PrimaryMetrics),
-        new Noted<PlannedRun[]>(sets => AmbiguousBound.Notes(sets[0].Scenario)),
+        new Noted<PlannedRun[]>(BoundRules.Ambiguous),
         new Noted<PlannedRun[]>(BoundRules.CannotFail) { Caveat = "cannot-fail" },
         new Noted<PlannedRun[]>(FaultRules.UnequalLengths) { Caveat = "unequal-lengths" },
         new Noted<PlannedRun[]>(ImageRules.Unused),

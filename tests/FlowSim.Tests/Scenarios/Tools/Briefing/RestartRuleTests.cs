@@ -36,7 +36,10 @@ public sealed class RestartRuleTests
         Assert.That((trace.Returns, outcome.Activated), Is.EqualTo((counts.Sum(), activates ? 1 : 0)));
         Assert.That(trace.ReturnsAtAnnouncement, Is.EqualTo(activates ? counts.Sum() : null));
         Assert.That(longest, Is.LessThan(RunStall.Minute), symptoms);
-        Assert.That(symptoms, Is.Empty);
+        // A client waits for its own access node, whose restart can take over two minutes.
+        Assert.That(outcome.OtherSymptoms.SelectMany(symptom => symptom.Each).Select(symptom =>
+            (symptom.Kind, symptom.Cause?.Cause)), Is.All.EqualTo(
+            (SymptomKind.UnsealedTransactions, (StallCause?)StallCause.UnavailableAccessNodes)), symptoms);
     }
 
     /// <summary>The small size restarts only a few nodes.</summary>

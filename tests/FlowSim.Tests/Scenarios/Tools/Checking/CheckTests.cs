@@ -176,7 +176,7 @@ internal sealed class CheckTests : AcceptedNight
             (int code, _, string error) = Check();
             Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
             Assert.That(error, Does.Contain("expectation missed: mean-view-time of set slow, seed 1")
-                .And.Contain("did not meet the expected mean-view-time ≥ 0.5 ≤ 0.6 in 2 runs, not in the baseline"));
+                .And.Contain("not meet the expected mean-view-time ≥ 0.5 ≤ 0.6 in 2 runs, not in the baseline"));
         }
 
         Check("--accept", "we know");
