@@ -8,6 +8,10 @@ internal static class LossWindows
     /// <summary>In a network with few clients, fewer failures would be a large share by chance.</summary>
     private const int FewestFailed = 10;
 
+    /// <summary>Two minutes of a nearly idle network never have ten failures, so a window grows to this many calls.
+    /// </summary>
+    private const int FewestCalls = 30;
+
     /// <param name="calls">The calls by their time, with the failed ones as the part.</param>
     public static LossWindow FindWorst(TimedShares calls, SimTime end)
     {
@@ -15,13 +19,12 @@ internal static class LossWindows
         LossWindow worst = default;
         foreach (SecondRange window in SecondRange.ListWindows(seconds))
         {
-            // Few clients never make ten calls in two minutes, so a window grows until it has ten failures.
             until = Math.Max(until, window.Until);
-            while (until < seconds && calls.Sum(window with { Until = until }).Part < FewestFailed) until++;
+            while (until < seconds && calls.Sum(window with { Until = until }).Whole < FewestCalls) until++;
             SecondRange grown = window with { Until = until };
             (double all, double failed) = calls.Sum(grown);
-            if (failed < FewestFailed) break;
-            if (failed / all > worst.Share) worst = new LossWindow(failed / all, grown.During);
+            if (failed >= FewestFailed && failed / all > worst.Share)
+                worst = new LossWindow(failed / all, grown.During);
         }
 
         return seconds < SecondRange.WindowLength ? Complete(worst, calls, seconds) : worst;

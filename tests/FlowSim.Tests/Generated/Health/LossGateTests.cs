@@ -36,8 +36,9 @@ public sealed class LossGateTests
 
     /// <remarks>A call every 20 s gives two minutes only six.</remarks>
     [TestCase(1, 1.0)]
-    [TestCase(4, 10 / 37.0)]
-    public void A_window_grows_until_it_has_ten_failures(int everyNthFails, double share)
+    [TestCase(3, 10 / 30.0)]
+    [TestCase(4, 0)]
+    public void A_window_grows_until_it_has_30_calls(int everyNthFails, double share)
     {
         TimedShares calls = new();
         foreach (int call in Enumerable.Range(0, 100))

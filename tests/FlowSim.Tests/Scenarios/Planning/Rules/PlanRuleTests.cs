@@ -89,8 +89,8 @@ public sealed class PlanRuleTests
             "epoch 1 needs 1 access node"),
         ["QuestionRules.Metrics"] = (World("limits: [ { metric: execution-pause, max: 1 } ]"), "cannot be measured"),
         ["QuestionRules.PrimaryMetrics"] = (World("decides: [execution-pause]"), "execution-pause cannot be measured"),
-        ["BoundRules.Ambiguous"] = (World("sets: [ { name: a }, { name: b, KI: 1 } ]\n"
-            + "    expect: [ { metric: block-rate, max: 5%, than: a } ]"), "passes however far block-rate falls"),
+        ["BoundRules.Ambiguous"] = (World("sets: [ { name: a }, { name: b, KI: 1 } ]",
+            "expect: [ { metric: block-rate, max: 5%, than: a } ]"), "passes however far block-rate falls"),
         ["BoundRules.CannotFail"] = (World("expect: [ { metric: tx-unfinished, max: 20 } ]"), "cannot fail"),
         ["FaultRules.UnequalLengths"] = (Fault("loss: 1%", "20s..30s", "duration: { views: 100 }",
             "sets: [ { name: one }, { name: two, epoch: { target-view-time: 700ms } } ]"), "the same fault covers"),

@@ -30,10 +30,9 @@ public sealed class LivenessStudyTests
         Assert.That(new[] { few, many }.Select(run => (run["halted"], run["next-epoch-missed"])),
             Has.All.EqualTo((0d, 0d)));
         Statement statement = ResultText.Of(result);
-        Assert.That(statement.Conclusion, Does.StartWith(
-            "Finalization stalled for 24 h at late operators 43%, because consensus lost its quorum"));
+        Assert.That(statement.Answer, Does.Match("43%.*: finalization stalled for 24 h, because consensus lost its"));
         Assert.That(statement.Answer, Does.Not.Match("(?i)nothing stalled"));
-        Assert.That(statement.Details, Has.One.Contains("'time-compression: 1' under 'upgrade-study'")
+        Assert.That(statement.ListSentences(Section.Assumptions), Has.One.Contains("'time-compression: 1' under")
             .And.One.Contains($"--set {Quote.Argument(few.Key.Set)} --seed 1"));
         Assert.That(many["execution-paused"], Is.Null, "it would be the simulated 10 min");
         Assert.That(result.Divergence!.Arms.SelectMany(arm => arm.Stalls), Is.Empty);
@@ -49,7 +48,7 @@ public sealed class LivenessStudyTests
             LightLoad, "sweep: { late: [25%, 40%] }")).Scenarios.Single();
         Assert.That(result.Samples.Select(one => one.Runs[0].Find("finalization-stall")!.Value.Bound),
             Has.All.EqualTo(Bound.AtLeast));
-        Assert.That(ResultText.Of(result).Details,
+        Assert.That(ResultText.Of(result).ListSentences(Section.Assumptions),
             Has.One.Contains($"--set {Quote.Argument(result.Samples[0].Runs[0].Key.Set)} --seed 2"));
     }
 
@@ -59,8 +58,8 @@ public sealed class LivenessStudyTests
         Statement statement = ResultText.Of(Result(
             $"strategies: [rolling], {Compatible}, rollout: {{ roles: [consensus], waves: 1, wait-for: caught-up }}",
             "sweep: { phase: [staking, dkg] }"));
-        Assert.That(statement.Conclusion, Does.StartWith("Epoch fallback mode began in 1 of 1 run with phase=dkg")
-            .And.Contain("The next epoch started with phase=staking."));
+        Assert.That(statement.Answer, Does.StartWith("Epoch fallback mode began with phase=dkg")
+            .And.Match("phase=staking.*the next epoch started"));
         Assert.That(statement.Parts.Problems!.Columns.Select(column => column.Heading),
             Is.EqualTo(["phase=staking", "phase=dkg"]));
     }
