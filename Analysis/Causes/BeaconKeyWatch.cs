@@ -87,6 +87,7 @@ internal sealed class BeaconKeyWatch(RunSpec spec, CourseRecorder course)
 
     private void CountDkg(EpochEntry epoch, SimTime at)
     {
+        shares.TryAdd(epoch.Commit!.GroupKey, []);
         int[] members = [.. epoch.Setup.Participants
             .Where(member => member is { Role: Role.Consensus, InitialWeight: > 0 }).Select(member => member.Id.Index)];
         Dkgs = (Dkgs.Participants + members.Length,

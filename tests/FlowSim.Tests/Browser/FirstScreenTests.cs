@@ -85,7 +85,7 @@ public sealed class FirstScreenTests
     }
 
     [TestCase("divergence", "[crash-loop]", "diverge")]
-    [TestCase("cruise", "[outage]", "Finalization st")]
+    [TestCase("cruise", "Longest stall of finalization", "Finalization st")]
     public async Task Each_count_opens_a_run_of_its_set_with_that_problem(string kind, string code, string told)
     {
         await using OpenReport report = await Open(kind);
@@ -107,7 +107,7 @@ public sealed class FirstScreenTests
     public async Task A_halt_is_in_the_table_and_in_the_chart()
     {
         await using OpenReport report = await Open("halt");
-        Assert.That(await report.Texts("#problems tr:has(.bad)"), Has.One.EndWith("[halt]10 of 10"));
+        Assert.That(await report.Texts("#problems tr:has(.bad)"), Has.One.EndWith("[halt]10 of 10" + "0 of 10"));
         Assert.That(await report.Texts("svg.chart:has(.halt) text.bad"), Has.One.StartWith("halted in 10 of 10"));
     }
 

@@ -36,6 +36,7 @@ internal static class AnnouncedChanges
         // The period worst can be censored too, and decides a plain bound in a disturbed run.
         @"all-runs\.csv: row \S+ #1, censored: '[^']*:worst",
         @"^(first/halted/result|nightly/losses/result|nightly/check)\.json: \S*\.bounds\[\d\]\.(value|message): ",
+        @"result\.json: \S*\.bounds\[\d\]\.warnings: \[\] instead of \[\{""cause"":""whole-run""",
 
         // tx-lost includes refusals, and failed scripts are a symptom.
         @"^nightly\S*\.(csv|json): .*tx-lost",

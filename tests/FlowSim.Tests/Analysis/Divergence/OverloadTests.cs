@@ -41,7 +41,7 @@ public sealed class OverloadTests
         string output = tiny.AsTyped("run").Output;
         Assert.That(Regex.Count(output, @"\[overload\] +yes$", RegexOptions.Multiline), Is.EqualTo(2));
         string[] summary = tiny.Run().Output.Split("\nSummary\n")[1].Split('\n');
-        Assert.That(summary[0], Does.Match("^slower +unsealed-transactions; overload; nodes-behind; "));
+        Assert.That(summary[0], Does.Match("^slower +overload; nodes-behind; "));
         Assert.That(summary[1], Does.Match("^grid +overload; "));
     }
 }

@@ -55,7 +55,10 @@ internal sealed class EpochObserverTests
         Block root = Block.Root(new View(500));
         Block block = Block.On(new View(501), root, QuorumCertificate.Trusted(root.View, root.Id), new NodeId(0), 0);
         Say(2, 0, new Notice.StateChanged(block, SomeEpochs.In(EpochPhase.Setup), committed));
-        keys.Follow(committed.Epochs, SimTime.FromSeconds(2));
+        // A commit that reuses the current epoch's key would be a recovery.
+        EpochEntry current = committed.Epochs.Current;
+        current = EpochEntry.Of(current.Setup, current.Commit! with { GroupKey = 6 });
+        keys.Follow(new EpochState(null, current, committed.Epochs.Next, false), SimTime.FromSeconds(2));
         foreach ((int node, ulong key, bool has) in after)
             Say(3, node, new Notice.DkgEnded(2, key, has));
         var sheet = new MetricSheet();
