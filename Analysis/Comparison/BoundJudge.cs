@@ -26,7 +26,8 @@ internal sealed record BoundJudge(bool IsExpectation)
         if (periods is []) return JudgeAsNamed(bound, key, run, reference);
         return periods.Select(period =>
                 JudgeAsNamed(bound.In(period), key, AddStandIns(run), AddStandIns(reference)) with { Period = period })
-            .MaxBy(check => bound.Limit.Severity(check.Verdict, check.Found.Value?.Value))! with { Run = run };
+            .MaxBy(check => bound.Limit.Severity(check.Verdict, check.Found.Value?.Value))! with
+        { Run = run };
 
         Measurement? AddStandIns(Measurement? given) => given is null ? null : bound.Limit.AddStandIns(given);
     }
@@ -41,7 +42,8 @@ internal sealed record BoundJudge(bool IsExpectation)
         if (periods is []) return JudgeAsNamed(bound, set, there);
         RunsThere completed = there with { Runs = [.. own.Concat(references).Select(bound.Limit.AddStandIns)] };
         return periods.Select(period => JudgeAsNamed(bound.In(period), set, completed) with { Period = period })
-            .MaxBy(check => bound.Limit.Severity(check.Verdict, check.Estimate?.Value))! with { Bound = bound };
+            .MaxBy(check => bound.Limit.Severity(check.Verdict, check.Estimate?.Value))! with
+        { Bound = bound };
     }
 
     private bool IsOfEachRun(SetLimit bound) => IsExpectation && bound.Than is null;

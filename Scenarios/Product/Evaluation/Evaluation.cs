@@ -57,8 +57,11 @@ internal static class Evaluation
             result = SetEvaluation.WithArms(result, judged,
                 [.. runs.Scenario.Arms.Select(arm => arm with { IsInFlowGo = IsInFlowGo(arm.Set) })]);
         else if (result.Subject.IsOfUpgrade())
-            result = result with { BestInFlowGo = SetEvaluation.BestAmong(
-                [.. result.Sets.Where(IsInFlowGo)], result.Decision, judged) };
+            result = result with
+            {
+                BestInFlowGo = SetEvaluation.BestAmong(
+                [.. result.Sets.Where(IsInFlowGo)], result.Decision, judged)
+            };
         result = result with
         {
             HaltRisk = HaltRiskResult.Of(result, judged),
