@@ -90,7 +90,9 @@ internal sealed class AnswerAudit
 
         if (!kinds.Intersect(Health(sample)).Any()) yield return $"`health` lacks {symptom.Kind}";
         if (!kinds.Any(kind => IsCounted(sample, kind))) yield return $"Problems does not count {symptom.Kind}";
-        if (leads && !kinds.Concat(graver).Any(kind => SeenAnswer.Says(answer.Answer, kind)))
+        // The Answer tells a stall of execution as that of sealing, which clients notice.
+        SymptomKind[] downstream = symptom.Kind is SymptomKind.ExecutionStall ? [SymptomKind.SealingStall] : [];
+        if (leads && !kinds.Concat(graver).Concat(downstream).Any(kind => SeenAnswer.Says(answer.Answer, kind)))
             yield return $"the Answer tells neither {symptom.Kind} nor a graver problem";
         if (isAvoidable && answer.Praises(sample.Row))
             yield return $"it is best or recommended, although a rival lacks {symptom.Kind}";
@@ -104,14 +106,15 @@ internal sealed class AnswerAudit
         from kind in Enum.GetValues<SymptomKind>()
         let sameRow = Samples.Where(other => other.Row == sample.Row)
         where (Health(sample).Contains(kind) && !sample.MayHave(kind))
-            || (IsCounted(sample, kind) && !sameRow.Any(other => other.MayHave(kind)))
+            || (answer.Counts(HasOneSet ? null : sample.Row, kind, asAlarm: true)
+                && !sameRow.Any(other => other.MayHave(kind)))
         select $"false alarm of {kind}";
 
     private IEnumerable<string> WrongSentences()
     {
         foreach (SymptomKind kind in Enum.GetValues<SymptomKind>())
         {
-            if (SeenAnswer.Says(answer.Alarms, kind) && !Samples.Any(sample => sample.MayHave(kind)))
+            if (answer.RaisesAlarm(kind) && !Samples.Any(sample => sample.MayHave(kind)))
                 yield return $"a sentence gives a false alarm of {kind}";
         }
 

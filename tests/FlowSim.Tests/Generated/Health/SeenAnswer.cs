@@ -6,12 +6,14 @@ namespace FlowSim.Tests.Generated;
 /// <summary>Reads an answer as its user would: by its words, and not by its codes.</summary>
 internal sealed class SeenAnswer
 {
+    private const string MinuteOrMore = @"(?<![\d.])([6-9]\d|\d{3})(\.\d+)? s\b|\d (min|h)\b";
+
     /// <summary>How the Answer and Problems name each symptom.</summary>
     private static readonly Dictionary<SymptomKind, string> Names = new()
     {
         [SymptomKind.Fork] = "chain forked",
         [SymptomKind.IncorrectSeal] = "incorrect result was sealed",
-        [SymptomKind.Halt] = @"\bhalted|stalled (until the end(?!,)|beyond)",
+        [SymptomKind.Halt] = @"(?<!no run )\bhalted|stalled (until the end(?!,)|beyond)",
         [SymptomKind.FinalizationStall] = Stalled("finalization"),
         [SymptomKind.ExecutionStall] = Stalled("execution"),
         [SymptomKind.SealingStall] = Stalled("sealing"),
@@ -68,13 +70,20 @@ internal sealed class SeenAnswer
     public static bool Says(string sentences, SymptomKind kind) =>
         Regex.IsMatch(sentences, Names[kind], RegexOptions.IgnoreCase);
 
+    /// <summary>Whether the outcomes tell a symptom. They also tell stalls under a minute, which are none.</summary>
+    public bool RaisesAlarm(SymptomKind kind) =>
+        kind is < SymptomKind.FinalizationStall or > SymptomKind.CollectionStall
+            ? Says(Alarms, kind)
+            : Regex.IsMatch(Alarms, $@"{Names[kind]} [a-z ]*[\d.]*?({MinuteOrMore})", RegexOptions.IgnoreCase);
+
     /// <summary>Whether What happened counts runs of a set with a symptom, or gives the length of its stall.</summary>
     /// <param name="label">The set's name in reports; null if it is the only set.</param>
-    public bool Counts(string? label, SymptomKind kind)
+    /// <param name="asAlarm">Whether to ignore stalls under a minute, which the table has too.</param>
+    public bool Counts(string? label, SymptomKind kind, bool asAlarm = false)
     {
         if (Array.Find(Stages, stage => Strings.NameOf(kind) == $"{stage}-stall") is { } stalled)
             return parts.CellsOf($"Longest stall of {stalled}")
-                .Any(cell => IsOfSet(cell.Key) && cell.Value.Says(@"\d"));
+                .Any(cell => IsOfSet(cell.Key) && cell.Value.Says(asAlarm ? MinuteOrMore : @"\d"));
         return parts.ProblemsShown()
             .Any(one => IsOfSet(one.Place) && Says(one.Label, kind) && !one.Label.Says("cause: "));
 

@@ -1,5 +1,5 @@
 # opens: Nodes diverged[^:]* with rolling
-# says: hcu: no node diverged.* protocol-version: no node diverged
+# says: hcu: no node diverged.* protocol-version .not in flow-go.: no node diverged
 # never: collection stalled
 format: 2
 scenarios:
