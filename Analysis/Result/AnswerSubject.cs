@@ -55,13 +55,23 @@ internal static class AnswerSubjects
         { Tune: not null } => AnswerSubject.Tune,
         { Sensitivity: not null } => AnswerSubject.Sensitivity,
         { Robustness: not null } => AnswerSubject.Robustness,
-        { Divergence: { } rates, Kind: <= StudyKind.Divergence } => OfUpgrade(result, rates),
+        { Divergence: { } rates, IsOfCells: false, IsOfSearch: false } => OfUpgrade(result, rates),
+        { Divergence: { } rates, IsOfCells: true } => HasOnlyImpact(rates) ? AnswerSubject.Impact : AnswerSubject.Risk,
         { Estimates.Count: 0 } => AnswerSubject.Scores,
         _ => AnswerSubject.Metrics,
     };
 
     extension(ScenarioResult result)
     {
+        /// <summary>Whether its sets are the cells of a map or grid, which are not compared with each other.</summary>
+        public bool IsOfCells => result.PlannedSubject is AnswerSubject.Map or AnswerSubject.Scores;
+
+        /// <summary>Whether it is of <c>tune</c>, even if too few runs have a result for any advice.</summary>
+        public bool IsOfSearch => result is { Tune: not null } or { PlannedSubject: AnswerSubject.Tune };
+
+        /// <summary>Whether it has the file's own sets and nothing else: no cells, search or model variants.</summary>
+        public bool IsOfSets => result is { IsOfCells: false, IsOfSearch: false, Sensitivity: null, Robustness: null };
+
         /// <summary>Whether the file asks for a verdict. Without one, the outcomes are its Answer.</summary>
         public bool AsksVerdict => result.JudgesMetrics || !LatencySubject.DescribesSets(result)
             || result is { Scoreboard.Count: > 0 } or { RuleRollouts: not null } or { Subject: AnswerSubject.Impact };
@@ -84,7 +94,7 @@ internal static class AnswerSubjects
 
     /// <summary>Whether the plan lets no node of a study diverge, and its runs confirm that.</summary>
     public static bool HasNoRisk(ScenarioResult result) =>
-        result.PlannedSubject is AnswerSubject.Price && result.Divergence!.Arms.All(HasNoRisk);
+        result is { PlannedSubject: AnswerSubject.Price, Divergence: { } rates } && rates.Arms.All(HasNoRisk);
 
     /// <summary>Whether the release's impact was measured, and nothing graver happened.</summary>
     public static bool HasOnlyImpact(DivergenceResult rates) => rates.Arms.Any(arm => arm.Impact?.Measures.Count > 0)
@@ -92,7 +102,7 @@ internal static class AnswerSubjects
 
     private static AnswerSubject OfUpgrade(ScenarioResult result, DivergenceResult rates)
     {
-        // A grid's cells are not compared as sets, and a caller's own result has no plan.
+        // A caller's own result has no plan.
         bool namesMetric = result is { PrimaryMetrics.Count: > 0, Arms.Count: 0 };
         AnswerSubject planned = result.PlannedSubject ?? (namesMetric ? AnswerSubject.Metrics : AnswerSubject.Risk);
         return planned switch

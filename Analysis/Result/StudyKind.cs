@@ -1,6 +1,6 @@
 namespace FlowSim.Analysis.Result;
 
-/// <summary>The kind of question that a result answers.</summary>
+/// <summary>The kind of a result, as result.json names it. It follows from the result, and decides nothing.</summary>
 public enum StudyKind
 {
     /// <summary>One parameter set.</summary>

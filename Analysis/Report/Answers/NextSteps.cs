@@ -40,7 +40,7 @@ internal static class NextSteps
         {
             yield return ToDecide(open.Told, open.Seeds);
         }
-        else if (result is { Kind: StudyKind.Comparison, Decision.Gains: [var gain, ..] }
+        else if (result is { IsOfSets: true, IsStudy: false, Decision.Gains: [var gain, ..] }
             && gain is { IsOfMostRuns: true, IsMeanUnknown: false }
             && !NoVerdict.IsOnlyBound(result, result.Decision, gain.Set))
         {
@@ -79,7 +79,7 @@ internal static class NextSteps
     }
 
     private static bool CanCompare(ScenarioResult result) =>
-        result is { HasDefaultMetric: false, Kind: StudyKind.Comparison or StudyKind.Divergence }
+        result is { HasDefaultMetric: false, IsOfSets: true }
             and not { Arms: [{ Factors.Count: > 0 }, ..] }
             and { Subject: AnswerSubject.Metrics or AnswerSubject.Risk or AnswerSubject.Impact }
         && !(result.Subject.IsOfUpgrade() && IsBeyondSeeds(result, result.Decision!));

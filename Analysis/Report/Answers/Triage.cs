@@ -31,14 +31,14 @@ internal sealed record Triage(IReadOnlyList<Concern> Findings)
         Diagnostic[] found = [.. diagnostics.Where(one => one.Severity is not FindingSeverity.Note || one.IsInAnswer)];
         SortedSet<Concern> findings = [.. found.Select(ConcernOf), .. symptoms.Select(_ => Concern.Halt)];
         if (findings.Contains(Concern.Divergence)) findings.Remove(Concern.Exposure);
-        bool isOfCells = result.Kind is StudyKind.Map or StudyKind.Grid;
-        bool studiesDivergence = isOfCells || result.Subject.IsOfUpgrade() || result.Divergence is null;
+        bool studiesDivergence = result.IsOfCells || result.Subject.IsOfUpgrade() || result.Divergence is null;
         return new Triage([.. findings])
         {
             Gravity = symptoms is [var gravest, ..] ? byte.MaxValue - (int)gravest : 0,
             IsUnexpected = findings.Contains(Concern.Failure)
                 || (findings.Contains(Concern.Divergence) && !studiesDivergence)
-                || (!isOfCells && SymptomLabel.Primary(leading.SelectMany(set => result.SymptomsOf(set))).Any(IsStray)),
+                || (!result.IsOfCells
+                    && SymptomLabel.Primary(leading.SelectMany(set => result.SymptomsOf(set))).Any(IsStray)),
         };
     }
 

@@ -13,7 +13,7 @@ internal static class ProblemScopes
         // Each ordering is only one of a mechanism's runs.
         if (result.Limitations is { } table)
             return Regrouped(result, all, set => table.MechanismOf.GetValueOrDefault(set, set));
-        if (result is not { Kind: StudyKind.Grid, Arms: [], Divergence: { } rates }) return (result, all);
+        if (result is not { PlannedSubject: AnswerSubject.Scores, Divergence: { } rates }) return (result, all);
 
         // A grid's cells that share their runs have one arm.
         var names = rates.Arms.ToLookup(arm => arm.Set, arm => arm.Name);

@@ -72,7 +72,7 @@ internal static class EstimateClaims
     { LabelColumns = 2 };
 
     private static IEnumerable<ScheduleEstimate> InAnswer(ScenarioResult result) =>
-        result.ScheduleEstimates?.Where(one => result.Kind is StudyKind.Divergence && one.Inputs.Count > 0) ?? [];
+        result.ScheduleEstimates?.Where(one => result.IsOfSets && one.Inputs.Count > 0) ?? [];
 
     private static Prose Text(InputLevel level) => $"{EstimateText.Percent(level.Share)} {level.Called}";
 }

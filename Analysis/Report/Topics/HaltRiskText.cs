@@ -40,7 +40,7 @@ internal static class HaltRiskText
 
     /// <summary>The arm whose estimate is the conclusion of a study without a comparison; otherwise null.</summary>
     public static ArmHaltRisk? Only(ScenarioResult result) =>
-        result is { Arms.Count: 1, Kind: StudyKind.Divergence, Downtime: null }
+        result is { Arms.Count: 1, IsOfSets: true, Downtime: null }
             && result.HaltRisk?.Arms[0] is { DirectBecause: null } arm ? arm : null;
 
     public static string Assumptions(ArmHaltRisk[] arms) =>

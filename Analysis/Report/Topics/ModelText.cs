@@ -20,7 +20,7 @@ internal static class ModelText
             && Symptoms.CanShow(run, SymptomKind.UnsealedTransactions) && !LossText.HasLoss(run)));
 
         // The other kinds of study name the period above their Results.
-        FaultPeriod[] periods = result.Kind is not (StudyKind.Sensitivity or StudyKind.Robustness) ? []
+        FaultPeriod[] periods = result is { Sensitivity: null, Robustness: null } ? []
             : [.. result.RankingMetrics.SelectMany(metric => PeriodText.Of(result, metric))];
         bool skipsDkg = !isOfConsensus && result.Samples.Take(1).SelectMany(one => one.Runs.Take(1)).Any(SkipsDkg);
         return new Claims

@@ -120,9 +120,7 @@ internal sealed class StageBudget
 
     /// <summary>Maps, grids and searches have too many sets, so only their data files have the budgets.</summary>
     private static SampleBudget[] Reported(ScenarioResult result) =>
-        result is { Kind: StudyKind.Single or StudyKind.Comparison or StudyKind.Divergence, Limitations: null }
-            ? SampleBudget.All(result)
-            : [];
+        result.IsOfSets ? SampleBudget.All(result) : [];
 
     private static StageBudget[] All(ScenarioResult result, SampleBudget[] budgets, string? subject)
     {

@@ -32,12 +32,7 @@ internal static class UnchangedText
     private static string? Answer(ScenarioResult result)
     {
         if (!result.Unchanged.NoSetDiffers) return null;
-        string sets = result.Kind switch
-        {
-            StudyKind.Map or StudyKind.Grid => "cells",
-            StudyKind.Tune => "sets that the search tried",
-            _ => "sets",
-        };
+        string sets = result.IsOfCells ? "cells" : result.IsOfSearch ? "sets that the search tried" : "sets";
         if (result.Unchanged.Inputs.Select(one => NoEffectFindings.Reason(one, result)).Distinct().ToArray()
             is [{ } reason])
             return $"Nothing was compared, as {reason}.";

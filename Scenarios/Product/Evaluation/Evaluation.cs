@@ -11,28 +11,23 @@ namespace FlowSim.Scenarios.Running;
 /// <summary>Computes a scenario's outcome from its runs, without any I/O.</summary>
 internal static class Evaluation
 {
-    /// <summary>
-    /// Evaluates any scenario except a <c>tune</c> search. Only this method chooses the kind of study.
-    /// </summary>
+    /// <summary>Evaluates any scenario except a <c>tune</c> search.</summary>
     /// <param name="evaluateSets">Evaluates parameter sets; null for <see cref="EvaluateSets"/>.</param>
     public static ScenarioOutcome Evaluate(OnRecord runs, Func<OnRecord, ScenarioOutcome>? evaluateSets = null)
     {
-        bool hasRuns = runs.Completed.Count > 0;
+        if (runs.Completed.Count == 0) return CommonOutcome(runs);
         switch (runs.Scenario)
         {
             case { Map: { } map }:
-                if (hasRuns) return Evaluate(runs, MapReport.Of(runs, map));
-                return CommonOutcome(runs, StudyKind.Map, ReportKind.Map);
-            case { ComparesSets: true } when hasRuns:
+                return Evaluate(runs, MapReport.Of(runs, map));
+            case { ComparesSets: true }:
                 ScenarioOutcome sets = evaluateSets?.Invoke(runs) ?? EvaluateSets(runs, runs.Judged);
                 // An upgrade study that expands to a grid also gets the grid reports.
                 return runs.Scenario.Grid is null ? sets : sets with { Grid = GridReport.Of(runs, runs.Scenario.Grid) };
-            case { Grid: { } grid } when hasRuns:
+            case { Grid: { } grid }:
                 return Evaluate(runs, GridReport.Of(runs, grid));
-            case { Grid: not null } or { Arms.Count: > 0 }:
-                return CreateGridOutcome(runs);
             default:
-                return CommonOutcome(runs, runs.Scenario.Sets.Count > 1 ? StudyKind.Comparison : StudyKind.Single);
+                return CommonOutcome(runs);
         }
     }
 
@@ -40,16 +35,14 @@ internal static class Evaluation
     /// <param name="metrics">Metrics to include besides the usual ones.</param>
     public static ScenarioOutcome EvaluateSets(OnRecord runs, JudgedStudy judged, IEnumerable<string>? metrics = null)
     {
-        AnswerSubject? subject = runs.Scenario.Subject?.Value;
         string[] named = [.. runs.ExpectedMetrics, .. metrics ?? [], .. RuleEvaluation.Price(runs)];
-        bool comparesLatencies = subject is AnswerSubject.Price && runs.Scenario.Compression is null;
+        bool comparesLatencies = runs.Scenario is { Subject.Value: AnswerSubject.Price, Compression: null };
         string[] added = comparesLatencies ? [.. LatencySubject.BlockFinality.Except(named)] : [];
-        ScenarioOutcome common = CommonOutcome(runs, SetEvaluation.KindOf(judged));
+        ScenarioOutcome common = CommonOutcome(runs);
         ResultProblem[] reversals = [.. FindReversals(runs, judged)];
         ScenarioResult result = SetEvaluation.AddedTo(common.Result, judged, [.. named, .. added]);
         result = result with
         {
-            PlannedSubject = subject,
             HasStudyDefaults = runs.IsStudy && runs.Scenario.Criteria.Written.Count + runs.Scenario.Limits.Count == 0,
             Problems = [.. result.Problems, .. reversals, .. runs.IsStudy ? [] : SetEvaluation.Overloads(judged)],
         };
@@ -68,7 +61,7 @@ internal static class Evaluation
             DivergedRuns = DivergedRuns.Of(result, judged),
         };
         result = SweepEvaluation.AddedTo(result, runs, judged);
-        if (runs.IsStudy) common = common with { Report = ReportKind.Grid, Rates = (result, common.Runs) };
+        if (runs.IsStudy) common = common with { Rates = (result, common.Runs) };
         return common with
         {
             Result = result,
@@ -94,14 +87,13 @@ internal static class Evaluation
             sets = sets with { Decision = null, Contrasts = [], Drawbacks = [], Estimates = [] };
         }
 
-        return new ScenarioOutcome(sets with { Problems = [.. ProblemSearch.OfUnplanned(runs), .. sets.Problems] },
-            ReportKind.Summary, runs)
-        { Judged = judged };
+        sets = sets with { Problems = [.. ProblemSearch.OfUnplanned(runs), .. sets.Problems] };
+        return new ScenarioOutcome(sets, runs) { Judged = judged };
     }
 
     public static ScenarioOutcome Evaluate(OnRecord runs, MapStudy map)
     {
-        ScenarioOutcome common = CommonOutcome(runs, StudyKind.Map, ReportKind.Map);
+        ScenarioOutcome common = CommonOutcome(runs);
         WrittenMap written = runs.Scenario.Map!.Text;
         MapResult cells = MapResult.Of(map) with { IsXSets = written.X.IsSets, IsYSets = written.Y.IsSets };
         return common with { Result = common.Result with { Map = cells }, Map = map };
@@ -109,7 +101,7 @@ internal static class Evaluation
 
     public static ScenarioOutcome Evaluate(OnRecord runs, GridStudy grid)
     {
-        ScenarioOutcome common = CreateGridOutcome(runs);
+        ScenarioOutcome common = CommonOutcome(runs);
         ScoreResult[] scores = [.. grid.Scoreboard.Select(score =>
             new ScoreResult(score.Criterion, score.Strategy, score.Verdict, score.Met, score.Seeds))];
         if (runs.Scenario.OrderingArms.Count > 0)
@@ -128,15 +120,15 @@ internal static class Evaluation
     }
 
     /// <summary>Builds the parts common to all kinds of outcome.</summary>
-    public static ScenarioOutcome CommonOutcome(OnRecord runs, StudyKind kind, ReportKind report = ReportKind.Summary)
+    public static ScenarioOutcome CommonOutcome(OnRecord runs)
     {
         BoundEvaluation bounds = new(runs);
-        ScenarioResult result = CreateCommonResult(runs, kind, bounds);
+        ScenarioResult result = CreateCommonResult(runs, bounds);
         Measurement[] measured = runs.Measured;
-        return new ScenarioOutcome(result, result.RareCause is null ? report : ReportKind.Divergence, measured)
+        return new ScenarioOutcome(result, measured)
         {
             On = runs,
-            Rates = (runs.Divergence is null ? null : result with { Kind = StudyKind.Divergence }, measured),
+            Rates = (runs.Divergence is null ? null : result with { PlannedSubject = AnswerSubject.Risk }, measured),
             Complaints = bounds.Complaints,
             Example = (result.RareCause is { } risks ? risks.ExampleRun() : FindTroubledRun(runs))
                 ?? measured.FirstOrDefault()?.Key,
@@ -144,7 +136,7 @@ internal static class Evaluation
     }
 
     /// <summary>Builds the parts common to all results: study size, problems and divergence rates.</summary>
-    private static ScenarioResult CreateCommonResult(OnRecord runs, StudyKind kind, BoundEvaluation bounds)
+    private static ScenarioResult CreateCommonResult(OnRecord runs, BoundEvaluation bounds)
     {
         Scenario scenario = runs.Scenario;
         OnRecord[] byCondition = [runs, .. runs.In(scenario.Conditions)];
@@ -160,7 +152,8 @@ internal static class Evaluation
             Premises = ListPremises(runs),
             Levels = SimulatedLevels.Of(scenario),
             NameParts = SweepFactors.NamePartsIn(scenario),
-            Kind = kind,
+            PlannedSubject = scenario.Subject?.Value,
+            IsStudy = scenario.IsStudy,
             Nodes = scenario.Nodes.Count,
             Networks =
                 [.. byCondition.SelectMany(variant => variant.Scenario.NodeLists).Select(NetworkSize.From).Distinct()],
@@ -204,7 +197,6 @@ internal static class Evaluation
         {
             Scenario = scenario.Name,
             Question = scenario.Question,
-            Kind = StudyKind.Single,
             Nodes = scenario.Nodes.Count,
             Seeds = count,
             Runs = count,
@@ -248,13 +240,6 @@ internal static class Evaluation
         Problems = [.. result.Problems.Select(problem =>
             problem.Kind == kind ? problem with { Status = ResultStatus.Ok } : problem)],
     };
-
-    private static ScenarioOutcome CreateGridOutcome(OnRecord runs)
-    {
-        if (runs.Scenario.OrderingArms.Count > 0) return CommonOutcome(runs, StudyKind.Grid, ReportKind.Limitations);
-        return CommonOutcome(runs, runs.IsStudy ? StudyKind.Divergence : StudyKind.Grid,
-            runs.Scenario.Grid is null ? ReportKind.Divergence : ReportKind.Grid);
-    }
 
     /// <summary>The first run that diverged, halted, got stuck or deviated from its plan; null for none.</summary>
     private static RunKey? FindTroubledRun(OnRecord runs)

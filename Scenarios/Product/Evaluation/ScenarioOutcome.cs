@@ -6,16 +6,28 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>The kind of an outcome's main Markdown report; its lower-case name is the file name. An upgrade study
-/// counts as a grid, and a study with a rare cause has only divergence.md.</summary>
-internal enum ReportKind { Summary, Compare, Map, Grid, Divergence, Sensitivity, Robustness, Limitations }
+/// <summary>The commands that write into the folder of a scenario.</summary>
+[Flags]
+internal enum ReportingCommands
+{
+    None = 0,
+    Run = 1,
+    Compare = 2,
+    Sensitivity = 4,
+    Robustness = 8,
+    RunAndCompare = Run | Compare,
+    Every = Run | Compare | Sensitivity | Robustness,
+}
 
 /// <summary>The evaluation of one scenario. Exporters only format it.</summary>
 /// <param name="Result">The typed result.</param>
-/// <param name="Report">Determines which files are written.</param>
 /// <param name="Runs">The underlying runs, baseline first.</param>
-internal sealed record ScenarioOutcome(ScenarioResult Result, ReportKind Report, IReadOnlyList<Measurement> Runs)
+internal sealed record ScenarioOutcome(ScenarioResult Result, IReadOnlyList<Measurement> Runs)
 {
+    public const string SummaryFile = "summary.md";
+
+    public ReportingCommands Command { get; init; } = ReportingCommands.Run;
+
     /// <summary>The outcome's runs with their plan; null for runs of another build.</summary>
     public OnRecord? On { get; init; }
 
@@ -65,15 +77,21 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, ReportKind Report,
         }
     }
 
-    public string ReportFile => FileOf(Report);
+    /// <summary>The main Markdown report.</summary>
+    public string ReportFile => this switch
+    {
+        { Command: not ReportingCommands.Run } => $"{Command.ToString().ToLowerInvariant()}.md",
+        { On.Scenario.Map: not null } => "map.md",
+        { On.Scenario.OrderingArms: [_, ..] } => "limitations.md",
+        { On.Scenario.Grid: not null, Result.RareCause: null } => "grid.md",
+        _ => Result.IsStudy ? "divergence.md" : SummaryFile,
+    };
 
     /// <summary>Whether the outcome's runs come from several model variants.</summary>
-    public bool IsOfVariants => Report is ReportKind.Sensitivity or ReportKind.Robustness;
+    public bool IsOfVariants => Command is ReportingCommands.Sensitivity or ReportingCommands.Robustness;
 
     public bool HasRunsFile =>
-        Runs.Count > 0 && !IsOfVariants && (Report is not ReportKind.Compare || Result.Arms.Count > 0);
-
-    public static string FileOf(ReportKind report) => $"{report.ToString().ToLowerInvariant()}.md";
+        Runs.Count > 0 && !IsOfVariants && (Command is ReportingCommands.Run || Result.Arms.Count > 0);
 }
 
 /// <summary>Writes outcomes in one format.</summary>

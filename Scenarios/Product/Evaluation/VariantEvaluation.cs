@@ -14,7 +14,7 @@ internal static class VariantEvaluation
     {
         SensitivityStudy study = varied.StudyOf(on);
         IReadOnlyList<VariedAnswer> listed = varied.Listed(study).Answers;
-        ScenarioOutcome assumed = Assumed(on, listed, StudyKind.Sensitivity);
+        ScenarioOutcome assumed = Assumed(on, listed);
         IEnumerable<JudgedThere> variants = on.Robustness.Worlds.Skip(1);
         SensitivityResult effects = SensitivityResult.Of(study) with
         {
@@ -40,7 +40,7 @@ internal static class VariantEvaluation
                         ? one with { Status = ResultStatus.Ok }
                         : one)],
             },
-            Report = ReportKind.Sensitivity,
+            Command = ReportingCommands.Sensitivity,
             Sensitivity = study,
             Complaints = [.. listed.Where(answer => answer.IsReversed)
                 .Select(answer => SensitivityText.Change(study.Scenario, SensitivityAnswer.Of(answer)).Text)],
@@ -50,7 +50,7 @@ internal static class VariantEvaluation
     public static ScenarioOutcome Robustness(OnRecord on, ModelVariants varied)
     {
         RobustnessStudy study = on.Robustness;
-        ScenarioOutcome assumed = Assumed(on, [], StudyKind.Robustness);
+        ScenarioOutcome assumed = Assumed(on, []);
         ScenarioResult result = assumed.Result;
         RobustnessResult robustness = RobustnessResult.Of(study.Worlds, result.Decision) with
         {
@@ -77,7 +77,7 @@ internal static class VariantEvaluation
         return assumed with
         {
             Result = result with { Robustness = robustness, Problems = [.. result.Problems, .. reversals] },
-            Report = ReportKind.Robustness,
+            Command = ReportingCommands.Robustness,
             Robustness = study,
             Costs = on.CostsOf([MetricCatalogue.Named(on.Scenario.Criteria.Deciding.Decides[0]), study.Metric]),
             Complaints = [.. reversals.Select(problem => $"{result.Scenario}: {problem.Set} {problem.Detail}")],
@@ -87,7 +87,7 @@ internal static class VariantEvaluation
     /// <summary>
     /// The outcome with no assumption varied, but with the problems and run counts of all model variants.
     /// </summary>
-    private static ScenarioOutcome Assumed(OnRecord on, IReadOnlyList<VariedAnswer> challenged, StudyKind kind)
+    private static ScenarioOutcome Assumed(OnRecord on, IReadOnlyList<VariedAnswer> challenged)
     {
         JudgedStudy judged = on.Judged;
         ScenarioOutcome outcome =
@@ -97,7 +97,6 @@ internal static class VariantEvaluation
             Judged = judged,
             Result = Evaluation.Tolerating(outcome.Result, ProblemKind.ExpectationMissed) with
             {
-                Kind = kind,
                 HasDefaultMetric = judged.Decisive == 0,
                 Challenges = [],
                 Runs = on.Others.Append(on).Sum(there => there.Completed.Count),

@@ -22,7 +22,7 @@ internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, T
         Last = folder.Write(options.File, outcome);
         options.OnResult?.Invoke(outcome.WithAnswer());
         // Print nothing without runs, or for a tune search, which prints the user's report folder itself.
-        if (outcome.Runs.Count == 0 || outcome.Result.Kind is StudyKind.Tune) return;
+        if (outcome.Runs.Count == 0 || outcome.Result.IsOfSearch) return;
         var files = NamedFiles.In(Last, outcome);
         if (options.IsShort)
         {
@@ -35,7 +35,7 @@ internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, T
         string reports = outcome switch
         {
             { IsOfVariants: true, ReportFile: var name } => $"{name}, {Path.ChangeExtension(name, "csv")}",
-            { Report: ReportKind.Divergence } or { Rates.Result: not null } => "divergence.md",
+            { Rates.Result: not null } => "divergence.md",
             _ => outcome.ReportFile,
         };
         bool couldDraw = files.Figures is [] && !options.HasFigures && !outcome.IsOfVariants;

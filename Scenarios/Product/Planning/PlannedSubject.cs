@@ -8,7 +8,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Decides what the answer on a scenario's sets is about: what its file asks, or else what its runs can show.
+/// <summary>Decides what the answer on a scenario is about: what its file asks, or else what its runs can show.
 /// </summary>
 /// <param name="variants">The scenario under each of its conditions and model variants.</param>
 internal sealed class PlannedSubject(Scenario scenario, IReadOnlyList<Scenario> variants)
@@ -23,7 +23,9 @@ internal sealed class PlannedSubject(Scenario scenario, IReadOnlyList<Scenario> 
     /// <remarks>A study and its expansion get the same subject, as it follows from the metrics and the runs.</remarks>
     public AnswerSubject Decide()
     {
+        if (scenario.Map is not null) return AnswerSubject.Map;
         if (scenario.Arms.Count > 0) return OfRisks();
+        if (scenario.Grid is not null) return AnswerSubject.Scores;
         if (scenario.Sets.All(set => (set.Upgrade ?? scenario.Upgrade) is null)) return AnswerSubject.Metrics;
         MetricDefinition[] named = [.. scenario.Criteria.Decides.Select(MetricCatalogue.Named),
             .. scenario.Limits.Select(written => written.Limit.Metric)];

@@ -79,7 +79,6 @@ internal sealed class InputSensitivity
         Scenario = scenario.Name,
         Question = scenario.Question,
         Premises = ScenarioPremises.Of(scenario, conditions: [], release: []),
-        Kind = StudyKind.Sensitivity,
         Nodes = scenario.Nodes.Count,
         Seeds = 0,
         Runs = 0,

@@ -35,8 +35,10 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         IReadOnlyList<(string Name, Point Set)> found = new Proposer(tuned, trials).Find();
         ScenarioFile proposals = tuned.WithProposals(found);
         var on = OnRecord.Simulate(proposals, proposals.Scenarios[0], source, cancel);
-        return on.Completed.Count == 0 ? Evaluation.CommonOutcome(on, StudyKind.Tune)
-            : new SearchEvaluation(tuned, proposals, found, source, isWatched: true, cancel) { Log = log }.Of(on);
+        if (on.Completed.Count > 0)
+            return new SearchEvaluation(tuned, proposals, found, source, isWatched: true, cancel) { Log = log }.Of(on);
+        ScenarioOutcome failed = Evaluation.CommonOutcome(on);
+        return failed with { Result = failed.Result with { PlannedSubject = AnswerSubject.Tune } };
     }
 
     /// <summary>
@@ -62,7 +64,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         judged = judged.WithDefaultMetric();
         ParameterSet today = on.Scenario.Sets[0];
         // Without a run of the baseline set there is nothing to compare with; the result's problems give the reason.
-        if (judged.Study.Sets[0] != today.Name) return result with { Kind = StudyKind.Tune };
+        if (judged.Study.Sets[0] != today.Name) return result with { PlannedSubject = AnswerSubject.Tune };
         TuneResult tune = TuneEvaluation.Of(judged, [.. on.Scenario.Sets.Skip(1).Select(set => Describe(set, today))],
             searchedFlags: tuned.Flags.Count > 0);
         string[] chosen = [.. tune.Chosen.Select(one => one.Set)];

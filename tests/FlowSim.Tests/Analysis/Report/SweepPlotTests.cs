@@ -110,7 +110,6 @@ public sealed class SweepPlotTests
         {
             Scenario = "s",
             Question = "?",
-            Kind = StudyKind.Comparison,
             Nodes = 4,
             Seeds = 5,
             Runs = 10,

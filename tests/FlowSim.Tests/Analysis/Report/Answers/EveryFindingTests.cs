@@ -216,7 +216,7 @@ public sealed partial class EveryFindingTests
             LowHeadroom = new TimeoutHeadroom(0.04, 0.1),
         };
         TuneChoice choice = new(TuneAdvice.Change, "a", result.Decision!) { VersusToday = result.Decision!.Gains };
-        return result with { Kind = StudyKind.Tune, Tune = new TuneResult("today", [set], choice, null) };
+        return result with { Tune = new TuneResult("today", [set], choice, null) };
     }
 
     private static string Terminal(Statement statement)
