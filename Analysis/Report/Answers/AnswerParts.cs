@@ -49,4 +49,7 @@ internal sealed record AnswerContext(string File = "FILE", string Options = "")
 
     /// <summary>The story of the only run, if that is what the scenario asks for.</summary>
     public RunStory? Story { get; init; }
+
+    /// <summary>Gives a set's flags; null if they are unknown, or the same in all sets.</summary>
+    public Func<string, WinnerFlags?> FindFlags { get; init; } = _ => null;
 }

@@ -15,6 +15,9 @@ internal sealed record RunCount(int Runs, int OfRuns, RunKey? Example, bool IsLo
 internal sealed record ProblemRow(Diagnostic Finding, string Label, IReadOnlyDictionary<FindingScope, RunCount> Counts)
 {
     public bool IsPart { get; init; }
+
+    /// <inheritdoc cref="KeyCell.Event"/>
+    public string Event { get; init; } = Finding.Code;
 }
 
 /// <summary>Counts the runs that have each finding.</summary>
@@ -31,7 +34,8 @@ internal static class ProblemRows
     {
         ProblemRow whole = Row([.. finding.Occurrences]);
         IGrouping<string?, Occurrence>[] kinds = [.. finding.Occurrences.GroupBy(finding.Rule.KindOf)];
-        IEnumerable<ProblemRow> parts = [.. kinds.Select(kind => Row([.. kind]))];
+        IEnumerable<ProblemRow> parts =
+            [.. kinds.Select(kind => Row([.. kind]) with { Event = $"{finding.Code}:{kind.Key}" })];
 
         // Kinds that differ only in their values have one label.
         if (parts.DistinctBy(part => part.Label).Count() == 1) parts = [];

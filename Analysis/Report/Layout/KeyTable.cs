@@ -27,6 +27,9 @@ internal sealed record KeyCell(Prose Content, Tone Tone = Tone.Plain)
     /// <summary>One of the runs that the cell counts; null for none.</summary>
     public RunKey? Run { get; init; }
 
+    /// <summary>What it counts in that run: a finding's code or a stall, with any kind of it after a colon.</summary>
+    public string? Event { get; init; }
+
     /// <summary>The estimate that it shows in a sweep's grid; null elsewhere.</summary>
     public EstimateKey? Key { get; init; }
 }

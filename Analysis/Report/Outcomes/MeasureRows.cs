@@ -10,6 +10,10 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The fixed rows of "What happened": stalls, clients' transactions, views and the plan's steps.</summary>
 internal sealed class MeasureRows(ScenarioResult result)
 {
+    /// <summary>The <see cref="KeyCell.Event"/> of each row on transactions.</summary>
+    public const string SlowEvent = "unsealed-transactions", OverdueEvent = "overdue", RefusedEvent = "refused",
+        LostEvent = "lost";
+
     private const string Unmeasured = "-", Slow = "Slow transactions";
 
     private readonly ILookup<(StalledStage, bool IsPlanned), StageStalls> stalls =
@@ -52,6 +56,7 @@ internal sealed class MeasureRows(ScenarioResult result)
 
     private OutcomeRow MakeRow(string label, IEnumerable<StageStalls> each) => new(label,
         each.ToDictionary(stage => stage.Sample.Scope, stage => OutcomeCell.Of(stage.Size, stage.Longest.Run.Key,
+            StageStalls.NameEvent(stage.Stage, stage.IsPlanned),
             stage.Count.Share < 1 ? Invariant($" ({stage.Count.Runs} of {stage.Count.OfRuns})") : "")),
         scope => HoldsInAll(scope, StageStalls.CanShow) ? SymptomText.None : OutcomeRows.Unknown);
 
@@ -60,23 +65,24 @@ internal sealed class MeasureRows(ScenarioResult result)
         if (!Runs.Any(run => run.Health?.Fates is { Submitted: > 0 })) yield break;
         if (Runs.Any(run => run[TransactionHarm.Slow.Name] is not null))
         {
-            yield return CountRow(Slow, run => run[TransactionHarm.Slow.Name]);
-            yield return CountRow("still unsealed at the end", run => run.Health!.LongestWaits?.Overdue ?? 0) with
+            yield return CountRow(Slow, SlowEvent, run => run[TransactionHarm.Slow.Name]);
+            yield return CountRow("still unsealed at the end", OverdueEvent,
+                run => run.Health!.LongestWaits?.Overdue ?? 0) with
             { IsPart = true };
         }
 
-        yield return CountRow("Refused transactions", run => run.Health!.Fates!.Refused);
-        yield return CountRow("Lost transactions", run => run.Health!.Fates!.Lost);
+        yield return CountRow("Refused transactions", RefusedEvent, run => run.Health!.Fates!.Refused);
+        yield return CountRow("Lost transactions", LostEvent, run => run.Health!.Fates!.Lost);
     }
 
     /// <summary>Compression shortens the outages in which clients send transactions, so a count is then a bound.
     /// </summary>
-    private OutcomeRow CountRow(string label, Func<Measurement, double?> count) => new(label,
+    private OutcomeRow CountRow(string label, string opens, Func<Measurement, double?> count) => new(label,
         (from sample in result.Samples
          let worst = sample.Runs.Where(HasFates).MaxBy(count)
          where worst is not null && count(worst) > 0
          let size = new Figure(count(worst)!.Value, Notation.Count, worst.Clock is null ? Bound.None : Bound.AtLeast)
-         select (sample.Scope, OutcomeCell.Of(size, worst.Key))).ToDictionary(),
+         select (sample.Scope, OutcomeCell.Of(size, worst.Key, opens))).ToDictionary(),
         scope => HoldsInAll(scope, run => HasFates(run) && run.Clock is null && count(run) is not null) ? "0"
             : OutcomeRows.Unknown);
 

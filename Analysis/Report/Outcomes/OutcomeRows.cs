@@ -10,9 +10,13 @@ namespace FlowSim.Analysis.Report;
 internal sealed record OutcomeCell(KeyCell Cell, double Gravity, bool IsLowerBound)
 {
     /// <param name="run">The run that has this size; null for a typical value.</param>
-    public static OutcomeCell Of(Figure size, RunKey? run = null, string remark = "") => size.Never is null
-        ? new(new KeyCell(size.Narrow + remark) { Run = run }, size.Value, size.Bound is Bound.AtLeast)
-        : new(new KeyCell("never"), double.MaxValue, IsLowerBound: false);
+    /// <param name="opens">Its <see cref="KeyCell.Event"/>.</param>
+    public static OutcomeCell Of(Figure size, RunKey? run = null, string? opens = null, string remark = "")
+    {
+        if (size.Never is not null) return new(new KeyCell("never"), double.MaxValue, IsLowerBound: false);
+        KeyCell cell = new(size.Narrow + remark) { Run = run, Event = opens };
+        return new(cell, size.Value, size.Bound is Bound.AtLeast);
+    }
 }
 
 /// <summary>A row of "What happened", with a cell for each set and condition that has its outcome.</summary>
@@ -65,7 +69,7 @@ internal sealed class OutcomeRows(Outcomes outcomes)
         bool isGrave = !row.IsPart && row.Finding.Severity <= FindingSeverity.Critical;
         string text = Invariant($"{(count.IsLowerBound ? "≥" : "")}{count.Runs} of {count.OfRuns}");
         if (ProblemLabels.IsOfOneRun(result) && Totals.All(runs => runs.Max() == 1)) text = "yes";
-        KeyCell cell = new(text, isGrave ? Tone.Bad : Tone.Plain) { Run = count.Example };
+        KeyCell cell = new(text, isGrave ? Tone.Bad : Tone.Plain) { Run = count.Example, Event = row.Event };
         return new OutcomeCell(cell, count.Share, count.IsLowerBound);
     }
 

@@ -35,8 +35,11 @@ internal sealed record StageStalls(ScopedRuns Sample, StalledStage Stage, bool I
     public static bool CanShow(Measurement run) =>
         run.ForkedSince is null && !run.Lacks(NotStored.Causes) && !RealLengths.MayHideBackOff(run);
 
+    /// <summary>The <see cref="KeyCell.Event"/> of a stage's longest stall or pause.</summary>
+    public static string NameEvent(StalledStage stage, bool isPlanned) => $"{(isPlanned ? "pause" : "stall")}:{stage}";
+
     /// <summary>An obstacle to collection stalled nothing unless transactions waited.</summary>
-    private static IEnumerable<RunStall> List(Measurement run) => RunStalls.Of(run).Where(stall =>
+    public static IEnumerable<RunStall> List(Measurement run) => RunStalls.Of(run).Where(stall =>
         Stages.Contains(stall.Stage) && stall.Length.Seconds.Value > RunStalls.ShortestTold.TotalSeconds
         && (stall.Stage is not StalledStage.Collection || RunStalls.Told(run, stall.IsPlanned).Contains(stall)));
 }

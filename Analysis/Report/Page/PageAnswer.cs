@@ -34,7 +34,7 @@ internal sealed record PageColumn(string Heading, string Group, bool IsText);
 
 internal sealed record PageRow(string Label, string Group, bool IsPart, IReadOnlyList<PageCell> Cells);
 
-internal sealed record PageCell(string Text, Tone Tone, RunKey? Run)
+internal sealed record PageCell(string Text, Tone Tone, RunKey? Run, string? Event)
 {
-    public static PageCell Of(KeyCell cell) => new(cell.Text, cell.Tone, cell.Run);
+    public static PageCell Of(KeyCell cell) => new(cell.Text, cell.Tone, cell.Run, cell.Event);
 }

@@ -13,11 +13,17 @@ internal sealed record Playback(string Headline, IReadOnlyList<DrawnChapter> Cha
 {
     private const int MostChapters = 100;
 
+    /// <summary>Where the cells of "What happened" open the run, by their <see cref="KeyCell.Event"/>.</summary>
+    public IReadOnlyDictionary<string, DrawnMoment>? Moments { get; init; }
+
     public static Playback? Of(PlayedRun run)
     {
         if (run is not { Course: { } timeline, Story: { } story }) return null;
         Chapter key = story.KeyChapter;
-        Chapter[] kept = [.. story.Chapters.Index().OrderBy(one => (one.Item != key, one.Item.Kind)).Take(MostChapters)
+        Dictionary<string, StoryMoment> moments = new StoryMoments(run, timeline, story).List();
+        HashSet<Chapter?> opened = [key, .. moments.Values.Select(moment => moment.Chapter)];
+        Chapter[] kept = [.. story.Chapters.Index()
+            .OrderBy(one => (!opened.Contains(one.Item), one.Item.Kind)).Take(MostChapters)
             .OrderBy(one => one.Index).Select(one => one.Item)];
         var indexes = run.Nodes.Index().ToDictionary(one => one.Item.Name, one => one.Index);
         return new Playback(story.Headline,
@@ -26,9 +32,16 @@ internal sealed record Playback(string Headline, IReadOnlyList<DrawnChapter> Cha
             Array.IndexOf(kept, key), story.Chapters.Count - kept.Length, timeline.Series.Max(one => one.Resolution),
             [.. timeline.Series.SkipLast(run.HasPipeline ? 0 : 2).Select(DrawnSteps.Of)],
             [.. run.Partitions.Select(one => new DrawnPartition(Short(one.During.From)!.Value,
-                one.During.Until <= run.End ? Short(one.During.Until) : null, one.Sides, one.Names))]);
+                one.During.Until <= run.End ? Short(one.During.Until) : null, one.Sides, one.Names))])
+        {
+            Moments = moments.ToDictionary(named => named.Key, named => new DrawnMoment(
+                Short(named.Value.At)!.Value, Array.IndexOf(kept, named.Value.Chapter), named.Value.Node)),
+        };
     }
 }
+
+/// <summary>A <see cref="StoryMoment"/> in seconds, with the index of its chapter, or -1.</summary>
+internal sealed record DrawnMoment(double At, int Chapter, string? Node);
 
 /// <summary>A chapter of the story.</summary>
 /// <param name="At">The simulated second at which the picture shows what it says.</param>

@@ -5,20 +5,38 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Writes an answer and its details as Markdown.</summary>
 internal static class MarkdownAnswer
 {
-    public static string Of(AnswerParts answer, AnswerDetails details)
+    public static string Of(Statement statement)
     {
-        details = details.After(answer);
-        string[] blocks =
+        AnswerParts answer = statement.Parts;
+        AnswerDetails details = statement.Appendix.After(answer);
+        return Write(answer, WinnerFlags.List(statement)) + Join(
         [
-            Literal(answer.Question), .. answer.Errors.Select(Literal),
-            .. Part("Answer", string.Concat(answer.Answer.Select(Line))),
-            .. Rows("Sets", answer.Sets), .. Table("Results", answer.Results),
-            .. Table(OutcomeTable.Name, answer.Problems),
-            .. Rows("Bounds", answer.Bounds), .. Rows("Assumptions", answer.Assumptions), .. Rows("Next", answer.Next),
+            .. Rows("Next", answer.Next),
             .. Part("Details", [.. details.Sentences.Select(Literal), .. details.Blocks.SelectMany(Block),
                 .. details.Tables.Select(Text), List(details.Findings.Concat(details.Notes))]),
-        ];
-        return string.Concat(blocks.Where(block => block.Length > 0).Select(block => $"{block}\n\n"));
+        ]);
+    }
+
+    /// <summary>The beginning of that, which can go into a proposal: all but the next commands and the details.
+    /// </summary>
+    public static string Write(AnswerParts answer, IEnumerable<WinnerFlags> winners) => Join(
+    [
+        Literal(answer.Question), .. answer.Errors.Select(Literal),
+        .. Part("Answer", string.Concat(answer.Answer.Select(Line))),
+        .. Rows("Sets", answer.Sets), .. Table("Results", answer.Results), .. Table(OutcomeTable.Name, answer.Problems),
+        .. Rows("Bounds", answer.Bounds), .. winners.SelectMany(Flags), .. Rows("Assumptions", answer.Assumptions),
+    ]);
+
+    private static string Join(string[] blocks) =>
+        string.Concat(blocks.Where(block => block.Length > 0).Select(block => $"{block}\n\n"));
+
+    private static string[] Flags(WinnerFlags winner)
+    {
+        string fence = new('`', 3 + winner.Lines.Count('`'));
+        string release = winner.NeedsRelease
+            ? "This set needs a flow-go release. Its results may not hold for its flags alone."
+            : "These changes need no flow-go release.";
+        return [$"## Flags of {Literal(winner.Set)}", release, $"{fence}\n{winner.Lines}{fence}"];
     }
 
     private static string Line(string line, int place)

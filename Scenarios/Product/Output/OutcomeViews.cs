@@ -24,6 +24,17 @@ internal static class OutcomeViews
             ? new PlayedRuns(outcome).First?.Story
             : null;
 
+        /// <inheritdoc cref="AnswerContext.FindFlags"/>
+        public WinnerFlags? FindFlags(string name)
+        {
+            if (outcome.On?.Scenario is not { } scenario) return null;
+            if (scenario.Sets.FirstOrDefault(set => set.Name == name) is not { } winner) return null;
+            string lines = CopiedFlags.Of(scenario, winner);
+            if (scenario.Sets.All(set => CopiedFlags.Of(scenario, set) == lines)) return null;
+            bool needsRelease = CopiedFlags.ListUnreleased(scenario, winner).Any() || !outcome.Result.IsInFlowGo(name);
+            return new WinnerFlags(name, lines, needsRelease);
+        }
+
         /// <summary>The result with the Answer that the reports print.</summary>
         public ScenarioResult WithAnswer() => ResultText.WithAnswer(outcome.Result);
     }

@@ -37,6 +37,5 @@ internal static class JsonPaths
     }).Prepend(json);
 
     /// <summary>All strings in a value, each on a line.</summary>
-    public static string Strings(this JsonElement json) => string.Join('\n',
-        json.Descendants().Where(one => one.ValueKind is JsonValueKind.String).Select(one => one.GetString()));
+    public static string Strings(this JsonElement json) => string.Join('\n', Reported.StringsIn(json));
 }

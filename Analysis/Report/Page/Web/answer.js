@@ -1,7 +1,7 @@
 // The Answer tab: all parts of an answer, with the texts that the terminal prints.
 
 /**
- * @typedef {{ text: string, tone: number, run: RunKey | null }} KeyCell
+ * @typedef {{ text: string, tone: number, run: RunKey | null, event: string | null }} KeyCell
  * @typedef {{ label: string, group: string, isPart: boolean, cells: KeyCell[] }} KeyRow
  * @typedef {{ caption: string, corner: string, columns: { heading: string, group: string, isText: boolean }[],
  *   rows: KeyRow[], sentences: string[], notes: string[], blocks?: ResultBlock[], title?: string | null }} KeyTable
@@ -70,9 +70,9 @@ const headingsOf = ({ corner, columns }) => {
 const keyTableOf = (name, table, scenario) => {
   const { columns, rows } = table;
   /** @type {(cell: KeyCell, column: number) => HTMLElement} */
-  const cellOf = ({ text, tone, run }, column) => {
+  const cellOf = ({ text, tone, run, event }, column) => {
     const said = withAside(text), kind = columns[column].isText ? 'words' : 'value';
-    const content = run ? [runButton(scenario, run, said)] : said;
+    const content = run ? [runButton(scenario, run, event, said)] : said;
     return element('td', { class: `${kind} ${toneOf(tone)}` }, ...content);
   };
   const bodies = inGroups(rows).map(same => element('tbody', {},
@@ -223,7 +223,7 @@ const answerTab = scenario => {
     layOutTables(host);
   };
   const hint = problems?.rows.some(row => row.cells.some(cell => cell.run))
-    ? 'A cell of "What happened" opens such a run.' : '';
+    ? 'A cell of "What happened" opens such a run at that event.' : '';
   const hints = [pictures[0]?.hint, hint].filter(Boolean).join(' ');
   return errors.length + answer.length > 0 ? [{ title: 'Answer', hint: hints, isBare: true, draw }] : [];
 };

@@ -23,7 +23,7 @@
  * @property {boolean} [isPlaying]
  * @property {string} [only] The part that takes all the room: 'nodes' or 'timeline'.
  * @property {CaseFilter} [filter]
- * @property {Divergence} [divergence] The selected divergence.
+ * @property {{ node: string, at: number }} [divergence] The selected divergence.
  */
 
 /** @param {Scenario} scenario @returns {TimelineState} */
@@ -64,7 +64,8 @@ const casesOf = (arm, filter) => arm.cases.filter(({ isCounted, divergence }) =>
 const chooseCase = (scenario, arm, { seed, divergence, realAt }) => {
   const { only } = timelineState(scenario);
   Object.assign(chooseRun(scenario, { ...arm, seed }), { row: divergence.node, node: divergence.node, side: 0,
-    at: divergence.at, divergence, aside: 'cases', only: only === 'nodes' ? undefined : only });
+    at: divergence.at, divergence: { node: divergence.node, at: divergence.at }, aside: 'cases',
+    only: only === 'nodes' ? undefined : only });
   tell(`Seed ${seed}: ${divergenceText(divergence)}`
     + (realAt ? ` These times are simulated; in real time it diverged at ${(realAt / 3600).toFixed(2)} h.` : ''),
     commandOf({ name: arm.scenario, repeat: scenario.repeat }, arm.set, 'replay', seed, null, divergence.node));

@@ -6,7 +6,8 @@
  * @typedef {{ from: number, until: number | null, sides: number[], names: string[] }} Partition
  * @typedef {{ times: number[], values: number[] }} Steps
  * @typedef {{ headline: string, chapters: Chapter[], opens: number, omitted: number, resolution: number,
- *   series: Steps[], sums?: Steps[], partitions: Partition[] }} Playback
+ *   series: Steps[], sums?: Steps[], partitions: Partition[],
+ *   moments?: Record<string, { at: number, chapter: number, node: string | null }> }} Playback
  */
 
 const roleNames = ['consensus', 'collection', 'execution', 'verification', 'access'];

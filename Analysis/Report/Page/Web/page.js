@@ -14,6 +14,7 @@
  * @property {{ headline: string, drawbacks: string[] }} [ofSubject] About the set on the cards, if
  *   the answer is about another.
  * @property {AnswerParts} parts
+ * @property {string | null} [markdown] The text of "Copy answer".
  * @property {string[]} codes Those of all problems.
  * @property {string[]} sets
  * @property {Record<string, string>} [descriptions] By set.
@@ -29,7 +30,8 @@
  * @property {DivergenceList | null} [divergences]
  * @property {(SetBadge & { set: string })[]} [places]
  * @property {string[]} shown The sets that charts over time draw.
- * @property {Record<string, any>} state Selections by panel, kept across data updates.
+ * @property {Record<string, any>} state Selections by panel, kept across data updates. The address has them as JSON.
+ * @property {Record<string, any>} [defaults] The state before any selection.
  *
  * @typedef {object} Tab A page of the report.
  * @property {string} title
@@ -38,6 +40,7 @@
  * @property {(host: HTMLElement) => void} draw
  * @property {string} [heading] The title of its card.
  * @property {boolean} [isBare] Whether it makes its own cards.
+ * @property {() => Record<string, string>} [address] The fields that select the page and what it shows.
  * @property {() => void} [leave] Called before another tab or scenario is shown.
  */
 
@@ -56,6 +59,8 @@ const page = {
   /** @type {Map<string, string>} The page that each tab showed last. */ opened: new Map(),
   /** Counts the calls of `showScenario`, so that a slow one does not overwrite a later one. */
   turn: 0,
+  /** Whether such a call is under way, so that `name` is not yet on the screen. */
+  isLoading: true,
   /** @type {Map<string, Record<string, any>>} */ states: new Map(),
 };
 
@@ -104,17 +109,20 @@ const unpack = data => {
   return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate'))).json();
 };
 
-/** @param {Block} block */
-const scenarioOf = async block => {
-  /** @type {Scenario} */
-  const scenario = await unpack(block.data);
-  scenario.state = page.states.get(block.scenario) ?? {};
-  page.states.set(block.scenario, scenario.state);
+/**
+ * Gives a scenario the reader's selections.
+ * @param {Scenario} scenario
+ * @param {URLSearchParams} [query] The address, if its selections replace the earlier ones.
+ */
+const restoreState = (scenario, query) => {
+  const earlier = page.states.get(scenario.name) ?? {};
+  scenario.state = query ? { ...readChartChoices(scenario.name, query), nodes: earlier.nodes } : earlier;
+  page.states.set(scenario.name, scenario.state);
+  if (query) readReplayAddress(scenario, query);
   /** @type {string[]} */
   const kept = (scenario.state.shown ?? []).filter((/** @type {string} */ set) => scenario.sets.includes(set));
   const ranked = [...scenario.sets.slice(0, 1), ...(scenario.places ?? []).map(place => place.set), ...scenario.sets];
   scenario.shown = kept.length > 0 ? kept : [...new Set(ranked)].slice(0, mostLanes);
-  return scenario;
 };
 
 /** Redraws the selected tab, preserving focus and scroll positions. */
@@ -130,9 +138,11 @@ const redraw = () => {
   picture.replaceChildren();
   if (tab?.isBare) tab.draw(picture);
   else if (tab) drawCards(picture, [tab]);
+  addTableButtons(picture);
   all(scrollers).forEach((one, i) => one.scrollTo(places[i] ?? 0, 0));
   (all('select').find(one => menu && one.ariaLabel === menu) ?? all(stops)[held])?.focus({ preventScroll: true });
   scrollTo(x, y);
+  updateAddress();
 };
 
 const leaveTab = () => page.tabs.find(one => one.title === page.tab)?.leave?.();
@@ -210,42 +220,39 @@ const showHeader = (title, findings = [], isBad = false) => {
 /**
  * Shows a scenario, or for '' the overview of the file.
  * @param {string} name
- * @param {string} query The part of the address that links to a moment of a run.
+ * @param {{ tab: string, query?: URLSearchParams }} [target] Without one, the view stays and only its data is new.
+ * @returns {Promise<boolean>} False if a later call took over.
  */
-const showScenario = async (name, query = '') => {
+const showScenario = async (name, target) => {
   const turn = ++page.turn, block = page.blocks.find(one => one.scenario === name);
-  if (name !== page.name) {
-    page.name = name;
+  page.isLoading = true;
+  if (target) {
     leaveTab();
-    page.tab = '';
+    Object.assign(page, { name, tab: target.tab, tabs: [] });
     tell('', '');
   }
   const check = document.getElementById('check');
   const [news, ...scenarios] = await Promise.all([check && !block ? unpack(check.textContent ?? '') : null,
-    ...(block ? [block] : page.blocks).map(scenarioOf)]);
-  if (turn !== page.turn) return;
+    ...(block ? [block] : page.blocks).map(({ data }) => unpack(data))]);
+  if (turn !== page.turn) return false;
+  for (const scenario of scenarios) restoreState(scenario, target?.query);
   page.scenarios = scenarios;
   /** @type {HTMLSelectElement} */ (byId('choice')).value = name;
   byId('of-check').hidden = Boolean(block);
+  byId('actions').replaceChildren(...block ? copyAnswerButton(scenarios[0]) : []);
+  if (target) {
+    byId('picture').replaceChildren();
+    scrollTo(0, 0);
+  }
   if (block) {
-    const [scenario] = scenarios;
-    showHeader(scenario.question || name);
-    if (readAddress(scenario, query)) page.tab = 'Replay';
-    showTabs(tabsOf(scenario));
+    showHeader(scenarios[0].question || name);
+    showTabs(tabsOf(scenarios[0]));
   } else {
     showFile(scenarios, news);
   }
   document.documentElement.dataset.ready = String(Math.round(performance.now()));
-};
-
-/** Navigates by URL fragment, so that the Back button works. @param {string} name */
-const goTo = name => { addressWindow().location.hash = encodeURIComponent(name); };
-
-/** Shows the scenario in the URL fragment, or else the default. */
-const showAddressed = () => {
-  const [name, query] = addressWindow().location.hash.split('?');
-  const block = page.blocks.find(one => `#${encodeURIComponent(one.scenario)}` === name);
-  return block ? showScenario(block.scenario, query) : showScenario(hasFileOverview() ? '' : page.blocks[0].scenario);
+  page.isLoading = false;
+  return true;
 };
 
 const hasFileOverview = () => page.blocks.length > 1 || document.getElementById('news') !== null;
@@ -264,19 +271,17 @@ const show = async blocks => {
       ...names.map(name => element('option', { value: name }, name)));
   }
   choice.hidden = !hasFileOverview();
-  await (page.name && names.includes(page.name) ? showScenario(page.name) : showAddressed());
+  if (!page.name || !names.includes(page.name) || !isAddressShown()) await showAddressed();
+  else if (await showScenario(page.name)) recordAddress(false);
 };
 
 Object.assign(window, { FlowSim: { show } });
 
 addEventListener('DOMContentLoaded', () => {
   byId('choice').addEventListener('change', () => goTo(/** @type {HTMLSelectElement} */ (byId('choice')).value));
-  byId('copy').addEventListener('click', () => {
-    getSelection()?.selectAllChildren(byId('command'));
-    // If clipboard access is denied, the command stays selected.
-    navigator.clipboard?.writeText(byId('command').textContent ?? '').catch(() => {});
-  });
-  addressWindow().addEventListener('hashchange', () => page.blocks.length > 0 && showAddressed());
+  byId('copy').addEventListener('click', () => copyText(byId('copy'), byId('command').textContent ?? ''));
+  byId('uncopied-close').addEventListener('click', () => /** @type {HTMLDialogElement} */ (byId('uncopied')).close());
+  followAddress();
   addEventListener('resize', redraw);
   matchMedia('print').addEventListener('change', redraw);
   show([...document.querySelectorAll('script[data-scenario]')].map(block =>

@@ -71,16 +71,14 @@ const transportOf = (scenario, run, seconds, paint) => {
   const now = () => Math.min(seconds, state.at ?? played?.chapters[played.opens].at ?? 0);
   const slider = element('input', { type: 'range', id: 'time', max: seconds, step: 0.001, 'aria-label': 'Time' });
   const clock = element('b', { id: 'clock' });
-  let frame = 0, pending = 0;
+  let frame = 0;
   const refresh = () => {
     slider.value = String(now());
     slider.ariaValueText = clock.textContent = clockText(run, now());
     if (play.textContent !== (state.isPlaying ? 'Pause' : 'Play'))
       play.textContent = state.isPlaying ? 'Pause' : 'Play';
     paint();
-    // Browsers limit how often a page may change its address.
-    clearTimeout(pending);
-    pending = setTimeout(() => signal.aborted || writeAddress(scenario, run), 150);
+    updateAddress();
   };
   /** @param {number} at @param {number} [chapter] */
   const seek = (at, chapter) => {
@@ -205,9 +203,8 @@ kinds.software = (panel, scenario) => {
   const leave = () => {
     playerLife.abort();
     state.isPlaying = false;
-    if (page.name === scenario.name) writeAddress(scenario);
   };
 
-  return [{ title: 'Replay', isBare: true, draw, leave,
+  return [{ title: 'Replay', isBare: true, draw, leave, address: () => describeReplay(panel, state),
     hint: 'Space: play. Page Up, Page Down: chapters. Arrows: time. Click a node for its history.' }];
 };

@@ -25,23 +25,32 @@ const replayOf = (scenario, run) => runsOf(scenario).find(one => one.set === run
   && (one.scenario ?? scenario.name) === (run.scenario ?? scenario.name));
 
 /**
- * Opens a run's replay. If the report has none, it shows the command that tells the run's story.
+ * Opens a run's replay, also from the overview of the file. If the report has none, it shows the command that tells the
+ * run's story.
  * @param {Scenario} scenario
  * @param {RunKey} run
+ * @param {string | null} event Where it opens, as `KeyCell.Event` in C#; by default at the key chapter.
  */
-const openRun = (scenario, run) => {
-  if (!replayOf(scenario, run)) return tell('This command tells the story of such a run:', runCommand(scenario, run));
-  chooseRun(scenario, run);
-  return chooseTab('Replay');
+const openRun = (scenario, run, event = null) => {
+  const replay = replayOf(scenario, run), moments = replay?.played?.moments ?? {};
+  if (!replay) return tell('This command tells the story of such a run:', runCommand(scenario, run));
+  const moment = event ? moments[event] ?? moments[event.split(':')[0]] : undefined;
+  /** @type {TimelineState} */
+  const state = chooseRun(scenario, run);
+  state.at = moment?.at;
+  if (moment && moment.chapter >= 0) state.chapter = moment.chapter;
+  else if (moment?.node) Object.assign(state, { node: moment.node, row: moment.node, side: 0, aside: 'node' });
+  return page.name === scenario.name ? chooseTab('Replay') : goTo(scenario.name, 'Replay');
 };
 
 /**
  * A button that opens a run.
  * @param {Scenario} scenario
  * @param {RunKey} run
+ * @param {string | null} event
  * @param {Content[]} content
  */
-const runButton = (scenario, run, content) => button(() => openRun(scenario, run),
+const runButton = (scenario, run, event, content) => button(() => openRun(scenario, run, event),
   { title: replayOf(scenario, run) ? 'Replay such a run' : 'Show the command that explains such a run' }, ...content);
 
 /**
@@ -101,40 +110,39 @@ const besideSelector = (panel, state) => {
     beside ? 1 + others.indexOf(beside) : 0, at => { state.beside = others[at - 1]?.set ?? ''; });
 };
 
-/** The window with the address bar: in `watch`, the report is in a frame. */
-const addressWindow = () => frameElement ? parent : window;
+/** The selections of the Replay tab that its address has, by the way they are read. */
+const replayTexts = /** @type {const} */ (['beside', 'node', 'aside', 'only', 'row']),
+  replayNumbers = /** @type {const} */ (['chapter', 'side', 'speed']),
+  replayObjects = /** @type {const} */ (['filter', 'divergence']);
 
 /**
- * The address of a moment of a run, or without a run of the scenario.
- * @param {Scenario} scenario
- * @param {Run} [run]
- * @param {Partial<TimelineState>} state
+ * The fields of the Replay tab's address.
+ * @param {RunPanel} panel
+ * @param {TimelineState} state
+ * @returns {Record<string, string>}
  */
-const addressOf = (scenario, run, { at, beside, node } = {}) => {
-  const parts = Object.entries({ set: run?.set, seed: run?.seed, in: run?.scenario ?? undefined, beside, node, t: at })
-    .flatMap(([name, value]) => value === undefined ? [] : [[name, String(value)]]);
-  return `#${encodeURIComponent(scenario.name)}${run ? `?${new URLSearchParams(parts)}` : ''}`;
+const describeReplay = (panel, state) => {
+  const { set, seed, scenario } = chosenRuns(panel, state).run ?? state;
+  const selections = [...replayTexts, ...replayNumbers, ...replayObjects].map(name => [name, state[name]]);
+  return Object.fromEntries([['set', set], ['seed', seed], ['in', scenario], ['t', state.at], ...selections]
+    .filter(([, value]) => value !== undefined && value !== null)
+    .map(([name, value]) => [name, typeof value === 'string' ? value : JSON.stringify(value)]));
 };
 
 /**
+ * Selects the moment that an address links to, if any.
  * @param {Scenario} scenario
- * @param {Run} [run]
+ * @param {URLSearchParams} query
  */
-const writeAddress = (scenario, run) => {
-  const { history, location } = addressWindow();
-  history.replaceState(null, '', new URL(addressOf(scenario, run, timelineState(scenario)), location.href));
-};
-
-/**
- * Selects the moment that an address links to.
- * @param {Scenario} scenario
- * @param {string} query
- * @returns {boolean} Whether it links to one.
- */
-const readAddress = (scenario, query) => {
-  const { set, seed, in: variant, beside, node, t } = Object.fromEntries(new URLSearchParams(query));
-  if (set === undefined || !/^\d+$/.test(seed)) return false;
-  Object.assign(chooseRun(scenario, { scenario: variant, set, seed: Number(seed) }),
-    { beside, node, side: 0, aside: node && 'node', at: Number(t) >= 0 ? Number(t) : undefined });
-  return true;
+const readReplayAddress = (scenario, query) => {
+  const fields = Object.fromEntries(query), { set, seed, node } = fields;
+  if (set === undefined || !/^\d+$/.test(seed)) return;
+  /** @param {string} name */
+  const readNumber = name => Number(fields[name]) >= 0 ? Number(fields[name]) : undefined;
+  const state = chooseRun(scenario, { scenario: fields.in, set, seed: Number(seed) });
+  Object.assign(state, Object.fromEntries([
+    ...replayTexts.map(name => [name, fields[name]]), ...replayNumbers.map(name => [name, readNumber(name)]),
+    ...replayObjects.map(name => [name, parseJson(fields[name])]),
+    // The links of earlier releases name no list.
+    ['aside', fields.aside ?? (node && 'node')], ['at', readNumber('t')]]));
 };

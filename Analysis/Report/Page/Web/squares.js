@@ -32,9 +32,7 @@ const outcomeShape = (outcome, x, y, width, height) => {
  * @param {string} story
  */
 const openSquare = (scenario, run, story) => {
-  // The address also works from the overview of the file.
-  const stored = replayOf(scenario, run);
-  if (stored?.played) addressWindow().location.hash = addressOf(scenario, stored);
+  if (replayOf(scenario, run)?.played) openRun(scenario, run);
   else tell(`${story}. This command tells its story:`, runCommand(scenario, run));
 };
 

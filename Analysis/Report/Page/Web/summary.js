@@ -9,9 +9,9 @@ const summaryFoot = scenario => {
   const parts = [
     element('span', { class: 'name' }, scenario.name),
     ...found.length > 0 ? [element('span', { class: 'problems' }, `Problems: ${found.join(', ')}`)] : [],
-    ...runsOf(scenario).slice(0, 1).map(run => button(
-      () => { addressWindow().location.hash = addressOf(scenario, run); },
+    ...runsOf(scenario).slice(0, 1).map(run => button(() => openRun(scenario, run),
       { class: 'link to-run', 'aria-label': `Replay of ${scenario.name}` }, 'Replay')),
+    ...copyAnswerButton(scenario),
   ];
   return element('p', { class: 'note' }, ...parts.flatMap(part => [' · ', part]).slice(1));
 };

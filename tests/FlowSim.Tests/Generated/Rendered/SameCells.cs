@@ -90,7 +90,8 @@ internal static class SameCells
 
     private static IEnumerable<string> OfMarkdown(string file, AnswerParts page)
     {
-        foreach (string part in file.Split("\n## Details")[0].Split("\n## "))
+        // Only Markdown has the winner's flags, which CopyingTests checks.
+        foreach (string part in file.Split("\n## Details")[0].Split("\n## ").Where(part => !part.Says("^Flags of ")))
         {
             if (part.Says("^Results") && page.Results is { Blocks: [_, ..] })
             {

@@ -44,12 +44,13 @@ internal static class Reported
     public static string[] Sentences(this JsonElement page) =>
         [.. page.GetProperty("parts").Texts("answer"), .. page.GetProperty("details").Texts("sentences")];
 
-    /// <summary>All strings, at any depth.</summary>
+    /// <summary>All strings, at any depth, except the Markdown that the report copies but does not show.</summary>
     public static IEnumerable<string> StringsIn(JsonElement json) => json.ValueKind switch
     {
         JsonValueKind.String => [json.GetString()!],
         JsonValueKind.Array => json.EnumerateArray().SelectMany(StringsIn),
-        JsonValueKind.Object => json.EnumerateObject().SelectMany(property => StringsIn(property.Value)),
+        JsonValueKind.Object => json.EnumerateObject().Where(property => property.Name is not "markdown")
+            .SelectMany(property => StringsIn(property.Value)),
         _ => [],
     };
 

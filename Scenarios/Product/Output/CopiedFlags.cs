@@ -3,7 +3,7 @@ using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 using static System.FormattableString;
 
-namespace FlowSim.Scenarios.Watching;
+namespace FlowSim.Scenarios.Running;
 
 /// <summary>The text of "Copy flags": what a real network must change to run a parameter set.</summary>
 /// <remarks>A value is listed if it differs from the baseline's or from flow-go's default, so the text is complete for
@@ -14,7 +14,7 @@ internal static class CopiedFlags
     public static string Of(Scenario scenario, ParameterSet set)
     {
         ParameterSet baseline = scenario.Sets[0];
-        ILookup<Role, string> flags = Changed(ParameterFormat.FlagSettings)
+        ILookup<Role, string> flags = Changed(ParameterFormat.FlagSettings, baseline, set)
             .Select(one => (Role: Role.Consensus, Text: $"--{one.Field.Key}={one.TextIn(set.Parameters)}"))
             .Concat(from flag in RoleFlag.All
                     let text = flag.ChangedIn(scenario.In(set), set)
@@ -24,33 +24,35 @@ internal static class CopiedFlags
             .ToLookup(one => one.Role, one => one.Text);
         string[] dropped = [.. RoleFlag.All.Where(flag => flag.ChangedIn(scenario.In(set), set) is null)
             .Select(InBaseline).OfType<string>()];
-        string[] constants = [.. Changed(ParameterFormat.ConstantSettings).Select(one =>
-            $"{one.Field.Key}={one.TextIn(set.Parameters)} (default {one.TextIn(Parameters.Shipped)})")];
         List<string> lines = [.. flags.OrderBy(own => own.Key != Role.Consensus).ThenBy(own => own.Key)
             .Select(own => $"# For {NodesFormat.NameOf(own.Key)} nodes\n{string.Join(' ', own)}")];
         lines.AddRange(dropped.Select(flag => $"# Remove the baseline's flag '{flag}'."));
         if (lines.Count == 0) lines.Add("# No flag changes.");
-        if (constants.Length > 0) lines.Add($"# Constants that need a flow-go release: {string.Join(", ", constants)}");
-        if (set.Parameters.Rules is not null)
-            lines.Add($"# Rules that flow-go lacks: {RulesFormat.TextOf(set.Parameters)}");
-        if (scenario.In(set).Pipeline is { } pipeline) lines.AddRange(WithoutFlags(pipeline));
+        lines.AddRange(ListUnreleased(scenario, set));
+        lines.AddRange((scenario.In(set).Pipeline?.NodeSwitches ?? [])
+            .Select(some => $"# On some nodes only: {OwnSwitchesFormat.TextOf(some.Switches)}"));
         return string.Concat(lines.Concat(OfEpoch(scenario, set.Epoch.TargetView)).Select(line => $"{line}\n"));
 
         string? InBaseline(RoleFlag flag) => flag.ChangedIn(scenario.In(baseline), baseline);
+    }
 
-        IEnumerable<Setting<Parameters>> Changed(IEnumerable<Setting<Parameters>> settings) => settings.Where(one =>
+    /// <summary>The comments on a set's changes that need a flow-go release.</summary>
+    public static IEnumerable<string> ListUnreleased(Scenario scenario, ParameterSet set)
+    {
+        string[] constants = [.. Changed(ParameterFormat.ConstantSettings, scenario.Sets[0], set).Select(one =>
+            $"{one.Field.Key}={one.TextIn(set.Parameters)} (default {one.TextIn(Parameters.Shipped)})")];
+        if (constants.Length > 0)
+            yield return $"# Constants that need a flow-go release: {string.Join(", ", constants)}";
+        if (set.Parameters.Rules is not null)
+            yield return $"# Rules that flow-go lacks: {RulesFormat.TextOf(set.Parameters)}";
+        if (scenario.In(set).Pipeline is { Spec.Verification.StartsWhenCertified: true })
+            yield return $"# A switch that flow-go lacks: {PipelineSwitches.WhenCertified}";
+    }
+
+    private static IEnumerable<Setting<Parameters>> Changed(
+        IEnumerable<Setting<Parameters>> settings, ParameterSet baseline, ParameterSet set) => settings.Where(one =>
             ((Parameters[])[baseline.Parameters, Parameters.Shipped]).Any(other =>
                 one.TextIn(set.Parameters) != one.TextIn(other)));
-    }
-
-    /// <summary>The switches that a role's command line cannot express.</summary>
-    private static IEnumerable<string> WithoutFlags(WrittenPipeline pipeline)
-    {
-        if (pipeline.Spec.Verification.StartsWhenCertified)
-            yield return $"# A switch that flow-go lacks: {PipelineSwitches.WhenCertified}";
-        foreach (WrittenNodeSwitches some in pipeline.NodeSwitches)
-            yield return $"# On some nodes only: {OwnSwitchesFormat.TextOf(some.Switches)}";
-    }
 
     /// <summary>How governance gives the profile's network this view time. Cruise control divides an epoch's target
     /// duration by its views, so the views change, and the epoch and its phases keep their durations.</summary>

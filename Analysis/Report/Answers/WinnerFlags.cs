@@ -1,0 +1,30 @@
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>What a real network must change to run a set that an Answer recommends.</summary>
+/// <param name="Lines">The flow-go flags by role, and comments on the changes that have no flag.</param>
+internal sealed record WinnerFlags(string Set, string Lines, bool NeedsRelease)
+{
+    /// <summary>None if the Answer recommends no set, or must not be used.</summary>
+    public static IEnumerable<WinnerFlags> List(Statement statement)
+    {
+        if (statement.Source is not { } source) return [];
+        if (statement.Diagnostics.Any(finding => finding.Severity is FindingSeverity.Error)) return [];
+        ArmLabels labels = new(source);
+        return ListWinners(labels.Labelled(), statement.Favoured).Take(Strings.MostNamedSets)
+            .Select(label => statement.Context.FindFlags(labels.SetOf(label)!)).OfType<WinnerFlags>();
+    }
+
+    /// <summary>An Answer also favours a set that is merely ahead. Both sides of a trade-off count, and so do the flags
+    /// that a search advises until a release.</summary>
+    private static IEnumerable<string> ListWinners(ScenarioResult result, IReadOnlyList<string> favoured) =>
+        result switch
+        {
+            { Tune: not null } => ReadoutLeads.RecommendedByTune(result) is null ? [] : favoured,
+            { Decision.Outcome: DecisionOutcome.TradeOff, HasDefaultMetric: false } => favoured,
+            { Decision: { } decision, HasDefaultMetric: false } =>
+                ReadoutLeads.Recommended(result, decision).Intersect(favoured),
+            _ => [],
+        };
+}
