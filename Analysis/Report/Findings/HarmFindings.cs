@@ -44,7 +44,7 @@ internal static class HarmFindings
             return $"the epoch ran {Figure.Largest(some.Select(one => one.Size!))} {side}";
         if (FindEpochError(some) is { } error) return $"the epoch ended {error.Plainly} {side}";
         if (some.Any(one => one.Evidence.Value is null || one.Size is not null)) return "the epoch ran off schedule";
-        return $"the epoch ran at a mean rate that ends it {ProblemLabels.LargestShare(some)} {side}";
+        return $"the epoch was on course to end {ProblemLabels.LargestShare(some)} {side}";
     }
 
     /// <summary>The drift is pooled over a set's runs, which would hide a much worse one. Empty without one.</summary>

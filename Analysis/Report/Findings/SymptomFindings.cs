@@ -45,6 +45,15 @@ internal static class SymptomFindings
         return ended == runs.Length ? ", and later ended" : $", and ended in {Count(ended, "run")}";
     }
 
+    /// <summary>A missed deadline alone does not say what was late. Null unless a DKG failed in each run. A halt
+    /// stops a DKG too, and is then the cause of both.</summary>
+    public static string? BlameFailedDkg(Occurrence[] occurrences) => occurrences.All(found =>
+        found.Runs is [_, ..] runs && runs.All(run => run[Metrics.EpochMetrics.DkgSuccess.Name] < 1
+            && run.ForkedSince is null && !CensoredValues.EndsHalted(run)
+            && Symptoms.Of(run).Any(symptom => symptom.Cause?.Cause is StallCause.EpochFallback)))
+        ? ", because the DKG failed"
+        : null;
+
     public static Prose SayCrashLoops(FindingText text) =>
         text.InRuns(MetricFormatter.Capitalized(CrashText.Clause(text.All.SelectMany(one => one.Runs))));
 
@@ -99,12 +108,10 @@ internal static class SymptomFindings
     private static string WhyUnverified(IReadOnlyList<Measurement> runs)
     {
         const string ByEmergency = ", by emergency sealing";
-        // After a change, the value need not come from the flag.
-        string noneRequired = runs.All(run => run.Change is null) ? "required-construction-seal-approvals is 0"
-            : "leaders required no approvals";
+        const string NoneRequired = "as leaders required no approvals";
         double emergency = runs.Sum(run => run[Metrics.PipelineMetrics.EmergencySeals.Name] ?? 0);
         double all = runs.Sum(run => run[Metrics.PipelineMetrics.UnverifiedSeals.Name] ?? 0);
         if (all <= emergency) return ByEmergency;
-        return emergency > 0 ? $"{ByEmergency} or as {noneRequired}" : $", as {noneRequired}";
+        return emergency > 0 ? $"{ByEmergency} or {NoneRequired}" : $", {NoneRequired}";
     }
 }

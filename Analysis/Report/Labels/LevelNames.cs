@@ -25,8 +25,8 @@ internal sealed class LevelNames(ScenarioResult result)
     private bool Varies(FactorLevel level) =>
         result.Levels.Any(other => other.Level.Factor == level.Factor && other.Level.Text != level.Text);
 
-    /// <summary>For instance <c> from 10% on with hcu</c>. Null if a set is on no line, or the lines differ too
-    /// much for one sentence.</summary>
+    /// <summary>For instance <c> at 10% and above with hcu</c>. Null if a set is on no line, or the lines differ
+    /// too much for one sentence.</summary>
     public string? Where(IReadOnlyCollection<string> sets, bool namesKey)
     {
         if (sets.Except(lines.SelectMany(line => line.Points, (_, point) => point.Set)).Any()) return null;
@@ -41,7 +41,7 @@ internal sealed class LevelNames(ScenarioResult result)
         {
             string with = same.Length == lines.Length ? "" : $" with {CurveLine.Names(same)}";
             if (!IsWhole(same[0])) return $" {NameRange([.. Marked(same[0])], hasKey)}{with}";
-            if (hasKey) return $"{All} of {SweepLabels.Axis(same[0].Points[0].Level)}{with}";
+            if (hasKey) return $"{All} of {NameFactor(same[0].Points[0].Level)}{with}";
             return with is "" ? All : with;
         }
 
@@ -55,6 +55,17 @@ internal sealed class LevelNames(ScenarioResult result)
     public bool AreAllAlike(IReadOnlyCollection<string> sets) =>
         lines.DistinctBy(line => string.Concat(line.Ascending.Select(point => sets.Contains(point.Set)))).Count() == 1;
 
+    /// <summary>A factor inside a sentence. One without a label of its own is called by the end of its path: the last
+    /// step, and its owner if that is a single word such as <c>count</c>.</summary>
+    public static string NameFactor(FactorLevel level)
+    {
+        string[] steps = [.. level.Shown.Label.Split(['.', ':'], StringSplitOptions.TrimEntries)
+            .Where(step => step is not "of" && !step.All(char.IsAsciiDigit))];
+        if (steps is [var only] && only.Contains(' ')) return SweepLabels.Axis(level);
+        string last = steps[^1].Replace('-', ' ');
+        return MetricFormatter.InLowerCase(steps is [_] || last.Contains(' ') ? last : $"{steps[^2]} {last}");
+    }
+
     /// <summary>A level with its factor.</summary>
     public string WithKey(FactorLevel level) =>
         result.Sweep is null ? SweepLabels.InWords(level) : $"{Key}={SweepLabels.Brief(level)}";
@@ -66,18 +77,16 @@ internal sealed class LevelNames(ScenarioResult result)
         Func<FactorLevel, string> name = hasKey ? InWords : SweepLabels.Brief;
         FactorLevel[] named = [.. line.Where(point => point.IsNamed).Select(point => point.Level)];
         if (named.Length < 2 || !named.All(level => level.IsNumber)) return SweepLabels.Ranges(line, name);
-        if (line[^named.Length..].All(point => point.IsNamed)) return $"from {name(named[0])} on";
+        if (line[^named.Length..].All(point => point.IsNamed)) return $"at {name(named[0])} and above";
         return line[..named.Length].All(point => point.IsNamed) ? $"at {name(named[^1])} and below"
             : SweepLabels.Ranges(line, name);
     }
 
-    /// <summary>A number of nodes stands before its noun, and a key without a label is spelled as words.</summary>
+    /// <summary>A number of nodes stands before its noun.</summary>
     private static string InWords(FactorLevel level) => level.Shown switch
     {
         { Nodes: { } nodes, Label: FactorLevel.OfflineShare } => nodes.Text().Replace(" node", " offline node"),
         { Nodes: null, Label: "Offline nodes" } => $"{level.Text} offline {(level.Text is "1" ? "node" : "nodes")}",
-        { Label: var key } when !key.Contains(' ') =>
-            SweepLabels.InWords(level.Shown with { Label = key.Replace('.', ' ').Replace('-', ' ') }),
-        _ => SweepLabels.InWords(level),
+        _ => SweepLabels.InWords(level.Shown with { Label = NameFactor(level) }),
     };
 }

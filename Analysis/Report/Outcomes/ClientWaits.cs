@@ -44,6 +44,17 @@ internal sealed class ClientWaits(ScenarioResult result)
         return each is [] || sample.Runs.Any(HasStopped) ? null : Figure.Largest(each);
     }
 
+    /// <summary>What kept some clients waiting while no stage stalled; null unless it covers half of the longest wait.
+    /// </summary>
+    public Blocker? FindBlocker(ScopedRuns sample)
+    {
+        Measurement? worst =
+            sample.Runs.Where(run => run.Health?.LongestWaits is not null).MaxBy(run => ReadLongest(run).Value);
+        return worst?.Disruptions?.FirstOrDefault(disruption =>
+            disruption.Of is StalledStage.Clients or StalledStage.Collection
+            && 2 * disruption.Held.TotalSeconds >= ReadLongest(worst).Value)?.Obstacle;
+    }
+
     /// <summary>The most transactions of a run that took over 30 s to seal; null if that was not measured.</summary>
     public static Figure? ReadSlow(ScopedRuns sample) =>
         sample.Runs.Select(run => run.Find(TransactionHarm.Slow.Name)).MaxBy(count => count?.Value) is { } most

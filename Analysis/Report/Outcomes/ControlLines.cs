@@ -44,8 +44,8 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
         if (failsAnyway) yield return TellShared(shared);
         else if (effects is [] && !changes.Intersect(values).Any()) yield return TellNoEffect();
         foreach (Fact effect in effects) yield return Tell(effect, FindCounterpart(effect, ControlHarms));
-        foreach (Fact fate in fates) yield return Tell(fate, null);
         foreach (Fact change in changes) yield return Tell(change, FindCounterpart(change, [.. values, .. steps]));
+        foreach (Fact fate in fates) yield return Tell(fate, null);
         foreach (Fact step in kept) yield return Tell(step, null);
         foreach (Fact avoided in ControlHarms.Where(fact => fact.IsFatal
             && !effects.Concat(shared).Any(own => own.Topic == fact.Topic)))
@@ -86,7 +86,8 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
     {
         Prose? value = other switch
         {
-            null => null,
+            // A fatal harm of the control may have hidden another.
+            null => fact.IsFatal && !hasNamedMishaps && !ControlHarms.Any(harm => harm.IsFatal) ? "none" : null,
             { Count: { } count } when HaveOneSize(fact, other) => Prose.Say($"{count.Runs} of {count.OfRuns}"),
             { Size: { } size } => size.Alone().Words,
             _ => null,

@@ -51,6 +51,15 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], Prose
     /// <summary>Whether it only says that nodes came back as the file has it, and caught up within a minute.</summary>
     public bool IsQuickReturn { get; init; }
 
+    /// <summary>Whether it is a healthy value, which follows anything that happened.</summary>
+    public bool IsUsual { get; init; }
+
+    /// <summary>Whether it holds throughout the runs, so that no stall stands for it.</summary>
+    public bool IsSteady { get; init; }
+
+    /// <summary>Whether only runs that halted have it.</summary>
+    public bool AccompaniesHalt { get; init; }
+
     /// <summary>Whether it is a step of the plan, such as the activation.</summary>
     public bool IsStep { get; init; }
 

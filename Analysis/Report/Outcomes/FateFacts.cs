@@ -12,13 +12,19 @@ internal static class FateFacts
     /// <summary>A node's time to catch up varies much with when it happens to ask for blocks.</summary>
     private const double Factor = 2;
 
+    /// <summary>With more endings of one kind of event, chance decides among them. Only the gravest is then told.
+    /// </summary>
+    private const int MostEndings = 2;
+
     /// <summary>The gravest first.</summary>
     public static IEnumerable<Fact> List(ScenarioResult result) =>
         from sample in result.Samples
         let all = FateText.Find(sample.Runs)
         from nodes in all
         where IsNews(nodes) && !Flatters(nodes, all)
-        group (sample, nodes) by nodes.Key into same
+        let ofKind = Array.FindAll(all, other => other.Key.Kind == nodes.Key.Kind && IsNews(other))
+        where ofKind.Length <= MostEndings || nodes == ofKind[0]
+        group (sample, nodes: ofKind.Length <= MostEndings ? nodes : nodes.WithoutTimes()) by nodes.Key into same
         orderby same.Key descending
         let groups = same.ToDictionary(own => own.sample.Scope, own => own.nodes)
         from fact in Fact.Graded(same.Select(own => Describe(own.sample, groups)), Factor)

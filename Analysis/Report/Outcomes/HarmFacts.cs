@@ -67,6 +67,7 @@ internal sealed class HarmFacts(Outcomes outcomes)
             Label = MarkIfLate(ProblemLabels.Name(finding, own)),
             Size = own.Select(found => rule.Size?.Read(found) ?? found.Size).MaxBy(size => size?.Value),
             Count = count,
+            AccompaniesHalt = own.All(found => found.Runs is [_, ..] runs && runs.All(RunStalls.HasHalt)),
             // A verdict, or an outcome that stops the plan, needs its evidence. Otherwise no count means all runs.
             Runs = NameRuns(count, countsAll: rule.Rank <= OutcomeRank.FailedPlan || (result.AsksVerdict
                 && finding.Code is not LossFindings.Code)),
@@ -94,9 +95,21 @@ internal sealed class HarmFacts(Outcomes outcomes)
         RoleDivergence role = DivergenceFigures.Leading(result.Divergence!, arm);
         Figure nodes = DivergenceFigures.PerUpgrade(arm, role);
         string mean = arm.Runs > 1 ? " on average" : "";
-        // Where nodes keep diverging, the count depends on how long they were observed.
-        mean += PeriodText.Over(result.Divergence!, [arm]);
+
+        // Where nodes keep diverging or rejoining, the counts depend on how long they were observed.
+        mean += FindRejoins(result, arm) is { } rejoins
+            ? $", and {rejoins.Words(arm)}, over {PeriodText.Length(result.Divergence!)}"
+            : PeriodText.Over(result.Divergence!, [arm]);
         return fact with { Size = nodes, Sequel = $" ({nodes} {Strings.NodesOf(role.Role)}{mean})" };
+    }
+
+    /// <summary>Null unless some rejoins diverged, and the runs' count does not already say how many. A study that has
+    /// the risk per exposed start gives that instead, as it does not depend on the window.</summary>
+    public static Tally? FindRejoins(ScenarioResult result, DivergenceArm arm)
+    {
+        Tally rejoins = Tally.Of(RateMetrics.Rejoin.Metric.Name)!;
+        if (rejoins.In(arm) is not { Events: > 0 } count || count.Total <= arm.Runs) return null;
+        return ShownMetrics.OfUpgrade(result).Contains(rejoins.Metric) ? rejoins : null;
     }
 
     /// <summary>A stall that is told of one set seems to be that set's own. So the stage of a set's longest stall is
@@ -122,14 +135,16 @@ internal sealed class HarmFacts(Outcomes outcomes)
         (stalls.Stage, stalls.IsPlanned) == (other.Stage, other.IsPlanned)
         && HarmFindings.SizeFactor * stalls.Size.Value >= other.Size.Value;
 
-    /// <summary>The longest stall and the longest pause. Another stage's stall follows if it has another cause, and is
-    /// at least half as long.</summary>
+    /// <summary>The longest stall and the longest pause. Another stage's stall follows if it has another cause, and
+    /// lasts half a minute. None is told that is less than half as long as the first.</summary>
     private IEnumerable<StageStalls> ChooseStalls(ScopedRuns sample)
     {
         StageStalls[] all = [.. StageStalls.Find(sample)];
         StageStalls[] told = [.. all.Where(stage => stage.HasOwnCause).Select(stage => Downstream(stage, all))
             .Distinct().Where(stage => Includes(stage)).OrderByDescending(stage => stage.Size.Value)];
+        StageStalls[] longest = [.. told.DistinctBy(stage => stage.IsPlanned)];
         return told.Where(stage => 2 * stage.Size.Value >= told[0].Size.Value)
+            .Where(stage => longest.Contains(stage) || stage.Size.Value >= RunStall.Minute / 2)
             .DistinctBy(stage => stage.IsPlanned ? null : (StallCause?)(stage.Longest.Cause?.Cause ?? default));
     }
 

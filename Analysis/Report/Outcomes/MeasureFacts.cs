@@ -12,7 +12,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
     /// <summary>Any restart loses a few views.</summary>
     private const double LeastLostViews = 0.03;
 
-    /// <summary>Failed views and slow transactions are few, so their numbers vary much by chance.</summary>
+    /// <summary>Lost views and slow transactions are few, so their numbers vary much by chance.</summary>
     private const double CountFactor = 1.5;
 
     /// <summary>Small healthy networks time out in about such a share of their views.</summary>
@@ -51,16 +51,8 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
 
         // The rollouts of different plans always differ a little.
         bool isMinor = Differ(rollouts) && rollouts[0].Size!.Value < 2 * rollouts[^1].Size!.Value;
-        return [.. activations, .. rollouts.Select(fact => fact with { IsMinor = isMinor }), .. ListFailedDkgs(),
-            .. ListSwitchovers()];
+        return [.. activations, .. rollouts.Select(fact => fact with { IsMinor = isMinor }), .. ListSwitchovers()];
     }
-
-    /// <summary>A missed deadline alone does not say whether the epoch's setup had begun.</summary>
-    private IEnumerable<Fact> ListFailedDkgs() =>
-        from sample in result.Samples
-        where sample.Runs.All(run => run[EpochMetrics.DkgSuccess.Name] < 1 && !ClientWaits.HasStopped(run))
-        where harms.Any(harm => harm.Scope == sample.Scope && harm.Finding?.Rule.Tally == Tally.Fallbacks)
-        select new Fact(sample.Scope, "a DKG failed", _ => "a DKG failed");
 
     /// <summary>With clients, their wait matters more than the schedule.</summary>
     private IEnumerable<Fact> ListScheduleRecoveries() => TypicalTime.ToFacts(progress.ScheduleRecoveries,
@@ -87,7 +79,12 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         if (!isTailShared && result.Control is null) tails = Array.FindAll(tails, tail => !HasStall(tail.Scope));
         changes = Array.FindAll(changes, change => result.Samples.Count == 1 || !HasStall(change.Scope));
         if (changes is not []) return [.. changes, .. tails];
-        if (Differ(usual) && !HasStalls) return [.. usual, .. finality, .. result.IsDisturbed ? tails : []];
+        if (Differ(usual) && !result.IsDisturbed)
+            return [.. usual.Select(fact => fact with { IsSteady = true }), .. finality];
+
+        // A temporary mishap moves the median only as much as the run is short.
+        if (result.Control is not null && Differ(tails)) return tails;
+        if (Differ(usual) && !HasStalls) return [.. usual, .. finality, .. tails.Where(tail => !tail.IsUsual)];
         if (!isTailShared) return [.. tails is [] && !HasStalls ? usual : tails, .. finality];
         if (Differ(usual) || usual is []) return tails;
         return [.. finality, .. ListSlow(), .. tails.Select(tail =>
@@ -114,7 +111,14 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         select new Fact(sample.Scope, topic, alike => isUsual
             ? Say($"{topic} stayed within {alike.MaxBy(fact => fact.Size!.Value)!.Size!.Alone()}")
             : Say($"{topic} reached {Fact.Peak(alike)}"))
-        { Most = " was longest", Size = size, Metric = NameMetric(size) },
+        {
+            Most = " was longest",
+            Size = size,
+            Metric = NameMetric(size),
+            IsUsual = isUsual,
+            Cause = isUsual || HasStall(sample.Scope) || !waits.HasLongest ? ""
+                : CauseText.InGeneral(waits.FindBlocker(sample)) ?? "",
+        },
         HarmFindings.SizeFactor, slack: waits.HasLongest ? OneTimeout : 0)];
 
     /// <summary>A tail that is close to a short median is healthy, and must not sound like a harm.</summary>
@@ -153,7 +157,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         from sample in result.Samples
         let share = ReadShareOfViews(sample, FinalizedChain.LostViews.Name)
         where share?.Value >= LeastLostViews
-        select new Fact(sample.Scope, "views failed", alike => Say($"{Fact.Typical(alike)} of views failed"))
+        select new Fact(sample.Scope, "views were lost", alike => Say($"{Fact.Typical(alike)} of views were lost"))
         { Size = share, Metric = FinalizedChain.LostViews.Name },
         CountFactor);
 

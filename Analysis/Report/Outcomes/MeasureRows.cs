@@ -103,7 +103,8 @@ internal sealed class MeasureRows(ScenarioResult result)
             yield return MakeRow(finality);
         yield return MakeRow("Lost views",
             sample => MeasureFacts.ReadShareOfViews(sample, FinalizedChain.LostViews.Name));
-        yield return MakeRow("Local timeouts", sample => MeasureFacts.ReadShareOfViews(sample, MeasureFacts.Timeouts));
+        yield return MakeRow("Views with a local timeout",
+            sample => MeasureFacts.ReadShareOfViews(sample, MeasureFacts.Timeouts));
         yield return MakeRow("Largest sealing lag, in blocks", ReadLag);
         yield return MakeRow("Longest time to catch up", FateFacts.ReadCatchUp);
         yield return MakeRow("Length of the rollout", plan.RolloutLengths);

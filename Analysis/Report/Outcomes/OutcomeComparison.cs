@@ -24,7 +24,7 @@ internal sealed class OutcomeComparison
         // If every set halts or diverges, its short stalls and its waits would only distract.
         bool areAllGrave = Scopes.All(scope => facts.Any(fact => fact.Scope == scope && fact.IsFatal));
 
-        // A harm that differs is the answer. The table has the values and the causes of what all sets share.
+        // A harm that differs is the answer. The table has the values of what all sets share.
         Fact? harm = outcomes.Result.AsksVerdict || differing is not [{ Rank: not null }, ..] ? null : differing[0];
         QuickReturns = differing is [{ IsQuickReturn: false }, ..]
             && facts.Where(fact => fact.IsAsked).All(fate => fate.IsQuickReturn)
@@ -36,7 +36,8 @@ internal sealed class OutcomeComparison
                where !alike[0].IsMinor && !QuickReturns.Contains(alike[0])
                where !((areAllGrave || harm is { IsFatal: true }) && IsSlight(alike))
                where harm is null || alike[0] is not { Rank: null, IsAsked: false, Size: not null }
-               select harm is null || alike[0].IsFatal ? alike : [.. alike.Select(fact => fact with { Cause = "" })],
+               orderby alike[0].IsUsual
+               select harm is null || !IsSlight(alike) ? alike : [.. alike.Select(fact => fact with { Cause = "" })],
         ];
         Differing =
             [.. differing.Except(QuickReturns).Where(fact => !fact.IsMinor || fact.Topic == differing[0].Topic)];

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
@@ -56,12 +57,32 @@ internal sealed class OutcomeRows(Outcomes outcomes)
                 scope => CanShow(outcome, scope) ? Invariant($"0 of {Judged(outcome, scope)}") : Unknown)
             { IsPart = row.IsPart });
 
+        if (outcome.Rule.Tally == Tally.DivergedRuns && !outcome.IsLate) counts = counts.Concat(ListRejoins());
+
         // The fixed rows count the refused and the lost transactions.
         if (outcome.Rule.Size is not { } size || outcome.Code is LossFindings.Code) return counts;
         var sizes = outcome.Occurrences.Where(found => size.Read(found) is not null)
             .GroupBy(found => result.AsSampled(found.Scope), found => size.Read(found)!)
             .ToDictionary(own => own.Key, own => OutcomeCell.Of(Figure.Largest(own)));
         return sizes.Count == 0 ? counts : counts.Append(new(size.Row, sizes, _ => "-") { IsPart = true });
+    }
+
+    /// <summary>Results has these counts if the file asks for a verdict.</summary>
+    private IEnumerable<OutcomeRow> ListRejoins()
+    {
+        Dictionary<FindingScope, DivergenceArm?> arms =
+            result.Samples.ToDictionary(sample => sample.Scope, sample => Outcomes.FindArm(result, sample.Scope));
+        Tally? rejoins = arms.Values.OfType<DivergenceArm>().Select(arm => HarmFacts.FindRejoins(result, arm))
+            .OfType<Tally>().FirstOrDefault();
+        if (rejoins is null || result.AsksVerdict) yield break;
+        Dictionary<FindingScope, OutcomeCell> cells = (
+            from pair in arms
+            let count = pair.Value is null ? null : rejoins.In(pair.Value)
+            where count is not null
+            let isLowerBound = count.Censored > 0
+            let text = Invariant($"{(isLowerBound ? "≥" : "")}{count.Events} of {count.Total}")
+            select (pair.Key, new OutcomeCell(new KeyCell(text), count.Events, isLowerBound))).ToDictionary();
+        yield return new OutcomeRow("rejoins of execution nodes", cells, _ => "-") { IsPart = true };
     }
 
     private OutcomeCell CellOf(ProblemRow row, RunCount count)

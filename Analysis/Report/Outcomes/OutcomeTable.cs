@@ -56,7 +56,8 @@ internal sealed class OutcomeTable(Outcomes outcomes)
         string caption = result.Samples.Select(sample => sample.Runs.Count).Distinct().ToArray() is [var size]
             ? Count(size, "run") + (result.Control is not null ? " each" : result.Sets.Count > 1 ? " per set" : "")
             : "by set";
-        if (result.Curve is not null) caption += levels.Axis;
+        if (FindLevel(result.Sets[0]) is { } level) caption += $", by {LevelNames.NameFactor(level)}";
+        else if (result.Curve is not null) caption += levels.Axis;
         if (ShowsWorstConditions)
         {
             return new KeyTable($"{caption}, under the set's worst condition for each outcome", labels,
@@ -105,7 +106,13 @@ internal sealed class OutcomeTable(Outcomes outcomes)
 
     private string NameOf(string? set) => result.Sets.Count == 1 ? ""
         : result.Control is { } control ? ControlText.Heading(control, set)
+        : FindLevel(set!) is { } level ? SweepLabels.Brief(level)
         : result.Curve is null ? SweepLabels.InFull(result, set!) : levels.Name(set!);
+
+    /// <summary>Without a verdict, no set is chosen by its name. So the sets of a sweep go by their values, as in the
+    /// Answer. Null for any other set.</summary>
+    private FactorLevel? FindLevel(string set) =>
+        result.AsksVerdict || result.Sets.Count == 1 ? null : new LevelNames(result).LevelOf(set);
 
     private bool IsUntested(FindingScope scope) => result.IsCancelled(scope.Set!, scope.Condition ?? "");
 

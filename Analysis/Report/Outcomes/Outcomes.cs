@@ -104,7 +104,7 @@ internal sealed class Outcomes
     /// <summary>Byzantine nodes put a fork at stake, even if no run shows a sign of it.</summary>
     private bool IsAtStake(FindingRule rule) =>
         (rule.IsAtStake is { } isAtStake && Result.Samples.Any(sample => sample.Runs.Any(isAtStake)))
-        || (rule.Code is "fork" && Result.Control?.Without.Contains(Mishap.ByzantineNodes) is true);
+        || (rule.Code is "fork" && Result.HasByzantineNodes);
 
     private static Diagnostic[] Sort(Diagnostic[] findings) => [.. ProblemRows.InOrder(findings).OrderBy(one =>
         (one.Severity is not FindingSeverity.Error, one.Rule.Rank is null, one.Rule.Rank, one.Rule.Tally is null))];

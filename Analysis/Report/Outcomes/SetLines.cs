@@ -8,6 +8,11 @@ namespace FlowSim.Analysis.Report;
 /// <param name="absences">Null to give a line only to the sets that have something to tell.</param>
 internal sealed class SetLines(OutcomeComparison comparison, Places places, AbsentHarms? absences)
 {
+    private const string And = ", and ";
+
+    /// <summary>The lesser harms and the measures that a line has room for.</summary>
+    private const int MostDetails = 2;
+
     /// <summary>The cause that each label had last. It is not said again.</summary>
     private readonly Dictionary<string, string> causes = [];
 
@@ -17,6 +22,12 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
 
     /// <summary>The label that the opening gave to facts of different sizes; null for none.</summary>
     private string? opened;
+
+    /// <summary>The runs that the opening counted, because they are the same in all sets; null for none.</summary>
+    private string? openedRuns;
+
+    /// <summary>Whether every set has what the opening tells, so that each line goes on from there.</summary>
+    private bool isOpenedForAll;
 
     /// <summary>Of more lines, it keeps the gravest.</summary>
     public int MostLines { get; init; } = 8;
@@ -34,11 +45,14 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         bool isAside = fact.Sequel is [' ', ..];
         Prose what = fact.Say(alike);
         HasToldStall |= fact.Rank is OutcomeRank.Stall;
+        if (isOpenedForAll && fact.Rank is OutcomeRank.Stall && fact.Label == opened)
+            what = Prose.Say($"for {Fact.Largest(alike)}");
         bool isSaid = what.Text == opened && fact.Runs is not "";
+        if (isSaid && fact.Runs == openedRuns) return $"it {fact.Sequel[And.Length..]}";
         Prose counted = isSaid ? fact.Runs.TrimStart() : what + fact.Runs;
 
         // Without the label, a sequel needs a subject of its own.
-        string sequel = isSaid ? fact.Sequel.Replace(", and ", "; it ") : fact.Sequel;
+        string sequel = isSaid ? fact.Sequel.Replace(And, "; it ") : fact.Sequel;
         return counted + (isAside ? fact.Sequel : "") + (where ?? "") + NameCause(fact) + (isAside ? "" : sequel);
     }
 
@@ -51,8 +65,9 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         bool isComplete = leading.DistinctBy(fact => fact.Likeness).Count() == 1
             || leading.DistinctBy(fact => (fact.Say([fact]), fact.Runs, fact.Cause, fact.Sequel)).Count() == 1;
         Prose opening = isComplete ? Tell(leading, Locate(leading)) : Open(leading);
-        ILookup<FindingScope, Fact> facts = comparison.Differing.GroupBy(fact => fact.Topic).SelectMany(same => same)
-            .GroupBy(fact => fact.Scope).SelectMany(KeepMain)
+        Fact[] main = [.. comparison.Differing.GroupBy(fact => fact.Topic).SelectMany(same => same)
+            .GroupBy(fact => fact.Scope).SelectMany(KeepMain)];
+        ILookup<FindingScope, Fact> facts = main.Where(fact => !SeemsWorst(fact, main))
             .Where(fact => !isComplete || fact.Topic != leading[0].Topic)
             .ToLookup(fact => fact.Scope);
         List<FindingScope>[] all =
@@ -64,27 +79,50 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         return Prose.Join($"\n{AnswerLines.Indent}", lines);
     }
 
-    /// <summary>A line is short, and the table has the rest. It has the harms that are graver than a stall, two more
-    /// facts with one cause of a stall, the nodes' fates and the plan's steps. After a halt or a divergence, only
-    /// losses and fates still matter. A stall in every run implies the waits and the failed views.</summary>
-    private static IEnumerable<Fact> KeepMain(IEnumerable<Fact> own)
+    /// <summary>A line is short, and the table has the rest. But it drops no harm, unless a fatal one outweighs it.
+    /// </summary>
+    private IEnumerable<Fact> KeepMain(IEnumerable<Fact> facts)
     {
-        Fact[] grave = [.. own.Where(fact => fact.Rank < OutcomeRank.Stall)], rest = [.. own.Except(grave)];
-        if (grave.Any(fact => fact.IsFatal))
-            return [.. grave, .. rest.Where(fact => fact.Rank is OutcomeRank.Losses).Take(1),
-                .. rest.Where(fact => fact.IsAsked)];
-        if (rest.Any(fact => fact is { Rank: OutcomeRank.Stall, Count.Share: 1 }))
-            rest = Array.FindAll(rest, fact => !fact.IsMeasure);
-        Fact? explained = Array.Find(rest, fact => fact is { Rank: OutcomeRank.Stall, Cause: not "" });
-        return [.. grave, .. rest.Where((fact, i) => i < 2 || fact.IsStep || fact.IsAsked)
-            .Select(fact => fact.Rank is OutcomeRank.Stall && fact != explained ? fact with { Cause = "" } : fact)];
+        if (facts.Any(fact => fact.IsFatal))
+        {
+            return facts.Where(MattersBesideFatal).Select(fact =>
+                fact is { Rank: OutcomeRank.Losses, AccompaniesHalt: true } ? fact with { Cause = "" } : fact);
+        }
+
+        // Beside another set's halt or divergence, nobody asks how long the plan took.
+        bool isOutweighed = comparison.Leading[0].IsFatal;
+
+        // A stall in every run implies the waits and the lost views.
+        bool areImplied = facts.Any(fact => fact is { Rank: OutcomeRank.Stall, Count.Share: 1 });
+        int room = areImplied ? 0 : MostDetails - facts.Count(fact => fact.Rank >= OutcomeRank.Stall);
+        Fact[] measures = [.. facts.Where(fact => fact.IsMeasure).Where((fact, i) => i < room || fact.IsSteady)];
+        Fact? explained = facts.FirstOrDefault(fact => fact is { Rank: OutcomeRank.Stall, Cause: not "" });
+        return facts.Where(fact => fact.IsMeasure ? measures.Contains(fact) : !(fact.IsStep && isOutweighed))
+            .Select(fact => fact.Rank is OutcomeRank.Stall && fact != explained ? fact with { Cause = "" } : fact);
     }
+
+    /// <summary>Whether a measure beside a stall would seem the worst, only because a larger one is left out.</summary>
+    private bool SeemsWorst(Fact fact, Fact[] main) => fact is { IsMeasure: true, IsSteady: false }
+        && main.Any(other => other.Scope == fact.Scope && other.Rank is OutcomeRank.Stall)
+        && comparison.Differing.Except(main)
+            .Any(other => other.Topic == fact.Topic && other.Size?.Value > fact.Size?.Value);
+
+    private static bool MattersBesideFatal(Fact fact) => fact.Rank switch
+    {
+        null => fact.IsAsked,
+        OutcomeRank.Stall => false,
+        OutcomeRank.Losses => true,
+        _ => fact.IsFatal || !fact.AccompaniesHalt,
+    };
 
     private string Locate(IEnumerable<Fact> facts) => places.Locate([.. facts.Select(fact => fact.Scope)]);
 
     /// <summary>Says where it happened. If that is everywhere, it says where it was clearly largest.</summary>
     private string Open(Fact[] leading)
     {
+        // Timeouts that lose no view are no harm, and an opening on them would sound like one.
+        if (leading[0].Metric is MeasureFacts.Timeouts) return "only the local timeouts differ clearly";
+
         // The longest stall of each set stands for it.
         Fact[] each = [.. leading.GroupBy(fact => fact.Scope, (_, own) => own.MinBy(fact => fact.Grade)!)];
         string label = opened = NameAll(each);
@@ -95,6 +133,10 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         Fact[] largest = Array.FindAll(each, fact =>
             fact.Grade == each.Min(other => other.Grade) || fact.Size?.Bound is Statistics.Bound.AtLeast);
         bool isEverywhere = each.Length == comparison.Scopes.Length;
+        isOpenedForAll = isEverywhere && leading.Length == each.Length;
+        bool differOnlyInEnding = each.DistinctBy(fact => (fact.Say([fact]), fact.Runs, fact.Cause)).Count() == 1
+            && each.All(fact => fact.Sequel.StartsWith(And, StringComparison.Ordinal));
+        if (differOnlyInEnding && each[0].Say([each[0]]).Text == label) label += openedRuns = each[0].Runs;
         bool isMeasure = each[0] is { Rank: null, Size: not null } && (isEverywhere || each[0].Most is not " most");
 
         // The worst runs of alike sets may be that far apart by chance.
@@ -160,9 +202,12 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
     private string? Denial(FindingScope scope)
     {
         if (absences is null || comparison.Leading[0].Rank is null) return null;
-        if (comparison.Differing.Any(fact => fact.Scope == scope))
-            return absences.DenyFatal(scope, comparison.Leading[0]);
-        return absences.Deny(scope, comparison.Leading[0], comparison.Common.Any(alike => alike[0].Rank is not null));
+        string[] fatal = [.. comparison.Differing.DistinctBy(fact => fact.Topic)
+            .Select(fact => absences.DenyFatal(scope, fact)).OfType<string>().Distinct()];
+        bool sharesHarm = comparison.Common.Any(alike => alike[0].Rank is not null);
+        bool hasFacts = comparison.Differing.Any(fact => fact.Scope == scope);
+        if (fatal is not [] && (hasFacts || sharesHarm)) return Strings.Listed(fatal);
+        return hasFacts ? null : absences.Deny(scope, comparison.Leading[0], sharesHarm);
     }
 
     private string NameCause(Fact fact)

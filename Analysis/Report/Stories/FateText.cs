@@ -24,12 +24,12 @@ internal sealed class FateText
     public double? LongestCatchUp => CatchUpTimes.Max(seconds => (double?)seconds);
 
     /// <summary>The clause without names, numbers or times.</summary>
-    public string Topic => $"{Adjective(First)}nodes {new FateText(all) { IsGeneral = true }.Predicate.Text}";
+    public string Topic => $"{Adjective(First)}nodes {WithoutTimes().Predicate.Text}";
 
     private double[] CatchUpTimes => [.. all.Where(own => own.Run.Clock is null)
         .Select(own => own.Fate.CatchUp?.TotalSeconds).OfType<double>()];
 
-    /// <summary>Whether it words the <see cref="Topic"/>.</summary>
+    /// <summary>Whether it leaves out the times, and speaks of nodes in the plural.</summary>
     private bool IsGeneral { get; init; }
 
     private Prose Predicate =>
@@ -58,7 +58,10 @@ internal sealed class FateText
     }
 
     /// <summary>The same group in the runs of several sets.</summary>
-    public static FateText Merge(IEnumerable<FateText> groups) => new([.. groups.SelectMany(nodes => nodes.all)]);
+    public static FateText Merge(IEnumerable<FateText> groups) =>
+        new([.. groups.SelectMany(nodes => nodes.all)]) { IsGeneral = groups.Any(nodes => nodes.IsGeneral) };
+
+    public FateText WithoutTimes() => new(all) { IsGeneral = true };
 
     /// <summary>How long some nodes took to catch up, after a space; empty without a time.</summary>
     public static Prose CatchUp(double[] seconds)
@@ -91,10 +94,13 @@ internal sealed class FateText
     {
         string[] names = [.. all.Select(own => own.Fate.Node).Distinct()];
         bool isFixed = NodesByRun.All(nodes => nodes.Length == Most);
-        string kind = First.IsRandom || First.Kind is FateKind.Late ? Adjective(First) : "";
-        if (isFixed && names.Length == Most && Most <= MostNamed && !First.IsRandom)
+        string kind = First.IsRandom || IsGeneral || First.Kind is FateKind.Late ? Adjective(First) : "";
+        if (isFixed && names.Length == Most && Most <= MostNamed && !First.IsRandom && !IsGeneral)
             return $"{kind}{(Most == 1 ? "node" : "nodes")} {Joined(names, "and")}";
-        if (all.All(own => own.Fate.Role == First.Role)) kind += $"{NameOf(First.Role)} ";
+        Role[] roles = [.. all.Select(node => node.Fate.Role).Distinct().Order()];
+        if (roles.Length <= MostNamed)
+            kind += $"{Joined(roles.Select(role => NameOf(role)), Most == 1 ? "or" : "and")} ";
+        if (IsGeneral) return $"{kind}nodes";
         return Most == 1 ? $"one {kind}node" : (isFixed ? "" : "up to ") + Count(Most, $"{kind}node");
     }
 

@@ -38,7 +38,10 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
         if (absences.List(lines.HasToldStall).ToArray() is [_, ..] absent)
             yield return $"{Capitalized(Strings.Listed(absent))}.";
         yield return names.Unmarked();
-        Fact[] latencies = Array.FindAll(comparison.Differing, fact => result.LoweredBySlowness.Contains(fact.Metric));
+
+        // That effect is too small to set the tails of two sets apart.
+        Fact[] latencies = Array.FindAll(comparison.Differing,
+            fact => fact.Metric == ArrivalObserver.FinalP50.Name && result.LoweredBySlowness.Contains(fact.Metric));
         if (latencies.Any(high => latencies.Any(low => Falls(high, low)))) yield return NetworkText.SlowerIsNoGain;
     }
 

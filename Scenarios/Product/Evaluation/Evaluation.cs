@@ -154,6 +154,8 @@ internal static class Evaluation
             NameParts = SweepFactors.NamePartsIn(scenario),
             PlannedSubject = scenario.Subject?.Value,
             IsStudy = scenario.IsStudy,
+            HasByzantineNodes = byCondition.SelectMany(variant => variant.Completed, (_, run) => run.Run.Spec)
+                .Any(spec => spec.Liars is not [] || spec.Nodes.Any(node => node.TwinOf is not null)),
             Nodes = scenario.Nodes.Count,
             Networks =
                 [.. byCondition.SelectMany(variant => variant.Scenario.NodeLists).Select(NetworkSize.From).Distinct()],

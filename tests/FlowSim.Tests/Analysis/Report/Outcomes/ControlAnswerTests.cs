@@ -50,7 +50,7 @@ public sealed class ControlAnswerTests
         ScenarioResult[] both = [.. ((string[])[text, ExpandedFile.TextOf(study, study.Scenarios)])
             .Select(yaml => Simulate.Yaml(yaml).Scenarios[0])];
         Assert.That(both.Select(result => result.Answer.Split('\n')[0]),
-            Is.All.EqualTo("Nodes diverged (1 of 3 execution nodes)."));
+            Is.All.EqualTo("Nodes diverged (1 of 3 execution nodes; none without early nodes)."));
         Assert.That(both.Select(result => ResultText.Of(result).Parts.Problems!.Columns[^1].Heading),
             Is.All.EqualTo("without early nodes"));
     }

@@ -40,7 +40,7 @@ public sealed class CurveTests
         Assert.That(new FigureCharts(curve, null).Sweep[0].Series.Select(line => line.Name), Is.EqualTo(["a", "b"]));
     }
 
-    [TestCase("crash.share: [60%, 0%, 40%]", "from 2 of 5 offline nodes (40%) on")]
+    [TestCase("crash.share: [60%, 0%, 40%]", "at 2 of 5 offline nodes (40%) and above")]
     [TestCase("uplink: [1bps, 2bps, 1Gbps], crash.share: [0%]", "at uplink 2bps and below")]
     public void A_problem_is_told_with_its_levels(string sweep, string words) => Assert.That(
         Run($"faults: [{Crash}]", "duration: 90s", $"sweep: {{ {sweep} }}").Answer,

@@ -14,7 +14,7 @@ public sealed class LeadingOutcomeTests
     {
         (string[] answer, string title, double[] drawn) = Run(Outages);
 
-        Assert.That(answer[0], Does.StartWith("Finalization stalled").And.Contain("from outage length 20s on"));
+        Assert.That(answer[0], Does.StartWith("Finalization stalled").And.Contain("at outage length 20s and above"));
         Assert.That(answer, Has.One.Match(@"^  70s: finalization stalled for 7\d s").And.One.StartWith("  5s: "));
         Assert.That(title, Does.StartWith("Longest stall or pause"));
         Assert.That(drawn, Is.EqualTo([0, 20, 70]).Within(3));
@@ -26,7 +26,7 @@ public sealed class LeadingOutcomeTests
         (string[] answer, _, double[] drawn) =
             Run($"faults: [{Crash}], duration: 90s, may-halt: true, sweep: {{ crash.share: [60%, 0%, 40%] }}");
 
-        Assert.That(answer[0], Does.StartWith("Finalization halted").And.Contain("from 2 of 5 offline nodes (40%) on"));
+        Assert.That(answer[0], Does.StartWith("Finalization halted").And.Contain("at 2 of 5 offline nodes (40%) and above"));
         Assert.That(drawn, Is.EqualTo([0, 100, 100]));
     }
 

@@ -14,7 +14,7 @@ public sealed class SimulatedLevelTests
     {
         ScenarioResult result = Run(Ten, Crashes, "sweep: { crash.share: [0%, 19%, 30%, 34%] }");
         Assert.That(result.Claims[0].Sentence,
-            Does.Contain(" from 3 of 10 offline nodes (30%) on, "));
+            Does.Contain(" at 3 of 10 offline nodes (30%) and above, "));
         Assert.That(result.Claims.Select(one => one.Sentence),
             Has.Some.Contains("1 of 10 consensus nodes (10%) is offline"));
         Assert.That(result.Findings.Single(one => one.Code is "no-effect").Message,

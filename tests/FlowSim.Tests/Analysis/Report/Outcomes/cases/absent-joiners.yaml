@@ -1,5 +1,5 @@
 # opens: Nodes had no beacon key[^.]* with never-show-up
-# says: never-show-up: .* (1[89]|20)% of views failed
+# says: never-show-up: .* (1[89]|20)% of views were lost
 # says: With every set, [^.]*the next epoch started
 format: 2
 scenarios:

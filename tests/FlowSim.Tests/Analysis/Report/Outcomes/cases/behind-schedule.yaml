@@ -1,4 +1,4 @@
-# opens: The return to schedule took longest from behind schedule 30s on
+# opens: The return to schedule took longest at behind schedule 30s and above
 # says: 90s: the return to schedule outlasted the run.* missed its target end \(1\d s early\)
 # never: at least
 format: 2

@@ -1,4 +1,4 @@
-# opens: Epoch fallback mode began in 3 of 3 runs, because epoch 1 was not committed[^.]*did not end
+# opens: Epoch fallback mode began in 3 of 3 runs, because the DKG failed, and did not end
 # says: Finalization stalled for up to
 format: 2
 scenarios:

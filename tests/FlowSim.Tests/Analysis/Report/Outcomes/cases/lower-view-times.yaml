@@ -1,4 +1,4 @@
-# opens: The epoch ran [^.]* 23% early at target view time 1250ms
+# opens: The epoch was on course to end 23% early at target view time 1250ms
 # says: 1250ms: median time to seal was 12 s; median finality .* 800ms: .* 500ms: .* 300ms: 
 format: 2
 scenarios:

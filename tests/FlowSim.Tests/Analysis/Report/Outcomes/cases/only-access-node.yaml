@@ -1,4 +1,5 @@
-# opens: Node access-001 was back
+# opens: Time to seal reached [^.]*because access nodes were unavailable
+# says: Node access-001 was back
 # says: Time to seal reached 6[45] s
 format: 2
 scenarios:

@@ -1,4 +1,4 @@
-# opens: Execution was overloaded \(capacity 7\d transactions/s\) from workload rate 80 on
+# opens: Execution was overloaded \(capacity 7\d transactions/s\) at workload rate 80 and above
 # says: 5 and 40: median time to seal was 10 s 80: .* at least 16 s 200: .* transactions stayed unsealed
 # never: between|no transaction was lost
 format: 2

@@ -1,4 +1,4 @@
-# opens: Nodes timed out most with low\. today: nodes timed out in \d% of views low: nodes timed out in [56]\d%
+# opens: Only the local timeouts differ clearly\. today: nodes timed out in \d% of views low: nodes timed out in [56]\d%
 format: 2
 scenarios:
   - name: timeout

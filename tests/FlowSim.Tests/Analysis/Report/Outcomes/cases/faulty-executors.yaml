@@ -1,0 +1,12 @@
+# opens: Finalization halted at faulty count 2 and above
+# says: No incorrect result was sealed
+format: 2
+scenarios:
+  - name: faulty-executors
+    question: What happens if one, two or three of five execution nodes compute incorrect results?
+    profile: mainnet-2026
+    seeds: [1]
+    nodes: { consensus: 4, collection: 2, execution: 5, verification: 3, access: 1 }
+    duration: 3m
+    pipeline: { behaviours: [ { name: faulty, of: { role: execution, count: 1 }, sensitivity: 0.05 } ] }
+    sweep: { pipeline.behaviours.faulty.of.count: [1, 2, 3] }

@@ -1,0 +1,15 @@
+# opens: Only the local timeouts differ
+# says: the chain did not fork
+format: 2
+scenarios:
+  - name: harmless-byzantine-nodes
+    question: What happens if three of ten consensus nodes withhold votes, propose late or spam timeouts?
+    profile: mainnet-2026
+    seeds: [1]
+    nodes: { consensus: 10, collection: 0, execution: 0, verification: 0, access: 0 }
+    duration: 3m
+    sets:
+      - { name: honest }
+      - { name: withhold, liars: [ { vote-withholder: { role: consensus, count: 3 } } ] }
+      - { name: late, liars: [ { late-leader: { role: consensus, count: 3 } } ] }
+      - { name: spam, liars: [ { timeout-spammer: { role: consensus, count: 3 } } ] }

@@ -1,0 +1,16 @@
+# opens: Finalization halted
+# says: rolling: .*stayed unsealed.*hcu:
+# says: hcu: no halt and no node diverged.*finalization stalled.*protocol-version
+# never: the rollout took
+format: 2
+scenarios:
+  - name: shared-stall-beside-halt
+    question: What happens if a release that changes results goes out by rolling upgrade, HCU or protocol version?
+    profile: mainnet-2026
+    seeds: 1..3
+    nodes: { consensus: 4, collection: 2, execution: 5, verification: 3, access: 1 }
+    upgrade-study:
+      strategies: [rolling, hcu, protocol-version]
+      change: { chunks-affected: 2% }
+      rollout: { over: 1m }
+      drain: { window: 10s }
