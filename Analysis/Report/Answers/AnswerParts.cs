@@ -31,6 +31,9 @@ internal sealed record AnswerDetails(IReadOnlyList<string> Sentences, IReadOnlyL
     /// <summary>All blocks, with the interval of each change. They precede the tables.</summary>
     public IReadOnlyList<ResultBlock> Blocks { get; init; } = [];
 
+    /// <summary>The caption of the blocks, which names their baseline; null without blocks.</summary>
+    public string? Caption { get; init; }
+
     /// <summary>The same for a text in which they follow their answer, which has described its sets.</summary>
     public AnswerDetails After(AnswerParts answer) =>
         this with { Notes = [.. Notes.Except(answer.Sets.Select(set => set.InOneText))] };

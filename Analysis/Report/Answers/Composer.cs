@@ -36,7 +36,10 @@ internal static class Composer
                 .Select(table => table with { Notes = [] })],
             [.. statement.Diagnostics.SelectMany(one => ProblemScopes.BySet(result, one).LinesByScope(result))],
             [.. statement.Tables.SelectMany(table => table.Notes).Union(notes)])
-        { Blocks = [.. statement.Tables.SelectMany(table => table.Blocks)] };
+        {
+            Blocks = [.. statement.Tables.SelectMany(table => table.Blocks)],
+            Caption = statement.Tables.FirstOrDefault(table => table.Blocks is not [])?.Title,
+        };
     }
 
     /// <summary>Without a verdict, only the details have Results. A single run keeps its timeline.</summary>

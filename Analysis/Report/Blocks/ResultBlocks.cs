@@ -24,6 +24,9 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     public static SummaryTable Details(ScenarioResult result) =>
         new ResultBlocks(result, isDetailed: true).Details();
 
+    /// <summary>What the changes in Results and in the details are measured from.</summary>
+    public static string NameBaseline(ScenarioResult result) => new ResultBlocks(result, isDetailed: true).Baseline();
+
     private KeyTable Results(SetDescriptions descriptions)
     {
         string[] shown = sets.Leading();

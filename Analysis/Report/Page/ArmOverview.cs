@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
@@ -67,11 +66,8 @@ internal sealed class ArmOverview(ScenarioResult result)
         }
     }
 
-    /// <summary>
-    /// A set's key numbers. To isolate the set's effect, each arm is compared with the first arm that has the same
-    /// strategy and sweep levels.
-    /// </summary>
-    public IEnumerable<KeyNumber> Cards(string set, JudgedStudy judged)
+    /// <summary>A set's key numbers. They have the baseline of Results and the details.</summary>
+    public IEnumerable<KeyNumber> Cards(string set)
     {
         StudyArm[] own = [.. Arms.Where(arm => arm.Series == set || arm.Series == $"{set}+{arm.Strategy}")];
         // The arms of a study's only set do not carry its name.
@@ -93,13 +89,7 @@ internal sealed class ArmOverview(ScenarioResult result)
             ]
             : changes.Select(one => Number(one.Arm, metric, one.Change));
 
-        Contrast? Change(StudyArm arm)
-        {
-            StudyArm first = Arms.First(one => one.Strategy == arm.Strategy && one.Factors.SequenceEqual(arm.Factors));
-            return first.Set == arm.Set ? null
-                : Contrast.Between(judged.Worlds.Take(1), arm.Set, first.Set, study => study.Metrics.Take(1))
-                    .FirstOrDefault();
-        }
+        Contrast? Change(StudyArm arm) => result.Find(metric, arm.Set)?.VersusBaseline;
     }
 
     private static string Marked(string name, StudyArm arm) => name + (arm.IsInFlowGo ? "" : ArmLabels.NotInFlowGo);

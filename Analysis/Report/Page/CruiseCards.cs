@@ -57,13 +57,18 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
     private KeyNumber? Recovering()
     {
         if (Largest(Recovery.Time) is not { } time) return null;
+        // Unless the scenario asks for the schedule's recovery, Results has that of the whole network.
+        string? schedule = null;
+        if (!ShownMetrics.Asked(result).Contains(time.Metric)
+            && result.Find(RunPeriods.RecoveryLength, set, time.Condition) is { Estimate: not null } whole)
+            (schedule, time) = ($"on schedule after {Text(time)}", whole);
         Measurement[] runs = RunsOf(time);
         int open = runs.Count(run => run[Recovery.Unrecovered.Name] > 0);
         string? overshoot = Largest(Recovery.Overshoot) is not { } lead ? null : $"overshoot {Judged(lead)}"
             + (lead.Condition == time.Condition ? "" : $" {Where(lead)}");
-        return Compared(time, Versus(time), overshoot, Where(time),
+        return Compared(time, Versus(time), schedule, overshoot, Where(time),
             open == 0 ? null : Invariant($"{open} of {Strings.Count(runs.Length, "run")} did not recover"),
-            Limit(time.Metric) ?? Limit(Recovery.Overshoot.Name));
+            Limit(Recovery.Time.Name) ?? Limit(Recovery.Overshoot.Name));
 
         MetricEstimate? Largest(MetricDefinition metric) => Measured(metric.Name).MaxBy(one => one.Estimate!.Value);
     }

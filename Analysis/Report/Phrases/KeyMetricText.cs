@@ -18,7 +18,7 @@ internal static class KeyMetricText
         "schedule-drift" => "schedule",
         "wait-to-finality-p50" => "median finality",
         "wait-to-finality-p99" => "p99 finality",
-        "recovery-time" => "recovery",
+        "recovery-time" or "recovery-length" => "recovery",
         "overshoot" => "overshoot",
         _ => null,
     };

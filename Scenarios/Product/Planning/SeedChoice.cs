@@ -29,9 +29,12 @@ internal sealed record SeedChoice(int Least, IReadOnlyList<ulong> More, int? Cou
     }
 
     /// <summary>A scenario of a file with the seeds of <c>--seeds</c> written out, for a file of its own.</summary>
-    public static YamlMapping WrittenOut(ScenarioFile file, YamlMapping scenario)
+    public static YamlMapping WrittenOut(ScenarioFile file, YamlMapping scenario) =>
+        file.SeedCount is { } count ? WrittenOut(count, scenario) : scenario;
+
+    /// <summary>A scenario with a number of seeds, chosen as by <c>--seeds</c>.</summary>
+    public static YamlMapping WrittenOut(int count, YamlMapping scenario)
     {
-        if (file.SeedCount is not { } count) return scenario;
         IReadOnlyList<ulong> seeds = new SeedChoice(0, [], count).Of(SeedsFormat.Shape.Read(scenario.Find("seeds")!));
         bool isRange = seeds.Index().All(one => one.Item == (UInt128)seeds[0] + (ulong)one.Index);
         return scenario.With("seeds", isRange

@@ -17,9 +17,8 @@ internal static class SetChoices
             set => string.Join('\n', isGiven[false].Select(path => ValueIn(set, path))));
     }
 
-    /// <remarks>How many nodes take a live change or a rollout is a choice, although its sweep is a curve.</remarks>
-    private static bool IsGiven(string path) => InputList.Called(path) is { } input
-        && (input.Entry?.IsHappening ?? (input.IsOfEnvironment || input.Count is not null));
+    private static bool IsGiven(string path) =>
+        InputList.Called(path) is { IsOfEnvironment: true } or { Count: not null };
 
     /// <summary>The effective value, so that a set which repeats the scenario's equals one which omits it.</summary>
     private static string? ValueIn(ParameterSet set, string path)

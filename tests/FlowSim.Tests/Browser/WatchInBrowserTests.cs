@@ -124,7 +124,7 @@ public sealed class WatchInBrowserTests
         };
         page.Request += (_, sent) =>
         {
-            if (!sent.Request.Url.StartsWith(address, StringComparison.Ordinal)
+            if (!sent.Request.Url.Replace("blob:", "").StartsWith(address, StringComparison.Ordinal)
                 && !sent.Request.Url.StartsWith("data:", StringComparison.Ordinal)) all.Enqueue(sent.Request.Url);
         };
         return all;

@@ -218,6 +218,8 @@ const answerTab = scenario => {
       fitToScreen(picture, () => drawCards(picture, pictures));
       return picture.getBoundingClientRect().bottom;
     };
+    // A long Answer would push them off the first screen, so only its first line precedes them.
+    if (isLive && frameElement) lead.classList.toggle('split', byId('answer').offsetHeight > 0.4 * innerHeight);
     if (isBeside && !isNarrow()) arrangeLead(host, lead, words, drawPicture);
     else drawPicture();
     layOutTables(host);

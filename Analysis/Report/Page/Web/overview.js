@@ -4,7 +4,7 @@
  * @typedef {{ label: string, value: string, note: string, change: string, tone: number }} KeyNumber
  * @typedef {{ numbers: KeyNumber[], symptoms?: string[], charts: Panel[], more?: Panel[] }} Overview
  * @typedef {{ sentences: string[], tables: Table[], findings?: string[], notes: string[],
- *   blocks?: ResultBlock[] }} Details
+ *   blocks?: ResultBlock[], caption?: string | null }} Details
  * @typedef {{ rank: number, findings: number[], isUnexpected: boolean }} Triage
  */
 
@@ -38,6 +38,7 @@ const detailsTab = details => {
     title: 'Details', heading: 'Why it happened, and how it was computed', hint: '',
     draw: host => {
       host.append(element('div', { class: 'prose' }, ...list('The study', details.sentences),
+        ...details.caption ? [element('h3', {}, details.caption)] : [],
         ...blocksOf(details.blocks), ...details.tables.flatMap(tableOf), ...list('Problems', details.findings ?? []),
         ...list('Notes', details.notes)));
       layOutBlocks(host);

@@ -41,8 +41,6 @@ internal sealed class EntryKey(EntryStep[] steps)
 
     public bool IsOfTrouble => Troubles.Lists.Contains(Root);
 
-    public bool IsOfEnvironment => IsSize || IsHappening;
-
     public bool IsHappening => steps.Any(step => Happenings.Contains(step.Field.Key));
 
     /// <summary>Whether it is the count or share of a node selector.</summary>

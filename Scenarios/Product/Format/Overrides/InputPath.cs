@@ -51,7 +51,7 @@ internal sealed class InputPath(Field[] chain)
     public bool IsOfSurroundings => Entry is not null || OverrideLayer.Surroundings.Contains(Root);
 
     /// <summary>Whether it is something that a network meets, so that its values are no rivals.</summary>
-    public bool IsOfEnvironment => Entry?.IsOfEnvironment ?? (IsOfSurroundings || Root == WorldFormat.Processing
+    public bool IsOfEnvironment => Entry?.IsHappening ?? (IsOfSurroundings || Root == WorldFormat.Processing
         || chain is [{ Key: "pipeline" }, { Key: "workload" }, ..]);
 
     /// <summary>Whether it changes how long a message or a step of a node takes.</summary>

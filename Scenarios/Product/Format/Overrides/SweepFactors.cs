@@ -66,7 +66,8 @@ internal static class SweepFactors
         {
             Label = input.Label,
             Number = InputNumber.Of(level.Value)?.InBaseUnit ?? NumberOf(level.Value),
-            Kind = input.IsOfEnvironment ? FactorKind.Environment
+            // How many nodes take a live change or a rollout is a choice, but its sweep is a curve.
+            Kind = input.IsOfEnvironment || input.Entry is { IsSize: true } ? FactorKind.Environment
                 : input.Count is null ? FactorKind.Choice
                 : FactorKind.Size,
             IsOfSurroundings = input.IsOfSurroundings,

@@ -17,6 +17,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     private const int MostEntries = 3;
 
     private static readonly string Study = StudyFormat.Key.Key;
+    private static readonly InputPath Load = InputList.Called("pipeline.workload.rate")!;
     private static readonly decimal[] Factors = [0.1m, 0.2m, 0.5m, 1, 1.5m, 2, 3, 5, 10];
 
     private readonly ConditionalWeakTable<ControlSource, YamlMapping> shown = [];
@@ -26,34 +27,38 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     private readonly YamlMapping[] conditions =
         [.. Entries(written.Find(Conditions)).OfType<YamlMapping>().Select(Overrides.AsSet)];
 
-    /// <summary>The inputs that a sweep or a map varies in every set.</summary>
+    /// <summary>The inputs that a sweep or a map varies in every set, and the swept inputs of the environment.
+    /// </summary>
     private readonly InputPath[] swept =
     [
-        .. SweepFactors.In(written).Where(_ => SweepFactors.AreCrossed(written)).Select(factor => factor.Input),
+        .. SweepFactors.In(written).Select(factor => factor.Input)
+            .Where(input => input.IsOfEnvironment || SweepFactors.AreCrossed(written)),
         .. ((YamlScalar?[])[scenario.Map?.Text.X.Input, scenario.Map?.Text.Y.Input]).OfType<YamlScalar>()
             .Select(name => InputList.Called(name.Text)!),
     ];
 
     /// <summary>The controls in display order; a study begins with what its sets vary.</summary>
-    public IEnumerable<LiveControl> All => (isStudy ? [] : ParameterControls.All.Select(UnlessSwept)).Concat(
+    public IEnumerable<LiveControl> All => (isStudy ? [] : ParameterControls.All.Select(UnlessSwept))
+        .Concat([Usual.Offline, Usual.Delay]).Concat(
         from input in Inputs
-        where layers.Any(layer => IsIn(input, layer)) || (isStudy && input.IsOfStudy && CanVary(input)
-            && !input.Field.IsOnlyIfWritten && (hasOrderings ? input.Field.Default : input.Field.Stops) is not null)
+        where IsOffered(input) && !IsCovered(input.Entry)
         orderby !sets.Any(set => IsIn(input, set.Keys)), !IsIn(input, layers[^1])
         select input.Field == CanaryFormat.Key ? Canaries(input)
             : isStudy && input.Root == WorldFormat.Epoch ? Target(input)
-            : input.IsOfSurroundings && !sets.Any(set => IsIn(input, set.Keys)) ? OfAllSets(input)
+            : input.IsOfEnvironment ? OfAllSets(input)
             : OfSet(input)).Concat(
         from condition in conditions.Index()
         from input in Inputs
-        where IsIn(input, condition.Item)
+        where IsIn(input, WithEntries(condition.Item))
         select OfCondition(input, condition.Index)).Concat(isStudy ? [Strategies()] : [])
-        .DistinctBy(control => control.Id);
+        .Append(EnvironmentControls.Seeds).DistinctBy(control => control.Id);
+
+    private EnvironmentControls Usual => field ??= new(sets, swept);
 
     /// <summary>All inputs, with the rows of tables and the numbered entries that the file has.</summary>
     private InputPath[] Inputs => field ??=
     [
-        .. InputList.All.Concat(layers.Concat(conditions).SelectMany(NamedIn))
+        .. InputList.All.Concat(layers.Concat(conditions.Select(WithEntries)).SelectMany(NamedIn))
             .DistinctBy(input => input.Path),
     ];
 
@@ -67,28 +72,57 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     /// </summary>
     private static YamlMapping WithEntries(YamlMapping keys) => EntryPaths.OfTroubles
         .SelectMany(key => key.EachIn(keys).Take(MostEntries))
-        .Where(key => keys.Find(Study) is not null || !ParameterControls.Covers(key.EntryIn(keys)!))
         .Aggregate(keys, (all, key) => all.With(key.Path, key.ValueIn(keys)));
 
-    private LiveControl UnlessSwept(LiveControl control)
+    private bool IsOffered(InputPath input)
     {
-        bool isSwept = InputList.Called(control.Id) is { } input
-            ? swept.Any(factor => factor.Contains(input) || input.Contains(factor) || factor.Overlaps(input))
-            : swept.Any(factor => factor.Entry?.Kind?.Key is "crash");
-        return isSwept ? control with { Read = _ => "swept", Disabled = _ => "The sweep varies this." } : control;
+        if (layers.Any(layer => IsIn(input, layer))) return true;
+        if (input == Load) return IsIn(input, scenario.Inherited) && scenario.Nodes.Any(IsAccess);
+        return isStudy && input.IsOfStudy && CanVary(input) && !input.Field.IsOnlyIfWritten
+            && (hasOrderings ? input.Field.Default : input.Field.Stops) is not null;
+
+        static bool IsAccess(NodeSpec node) => node.Role == Role.Access;
     }
 
-    /// <summary>A control for what all sets meet, such as a fault. It edits the scenario, and adds no rival.</summary>
+    /// <summary>Whether another control has a key of the scenario's entry: a usual one, or that of its other size.
+    /// </summary>
+    private bool IsCovered(EntryKey? key) => key?.EntryIn(written) is not null
+        && (LastingFault.Offline.IsAt(key, written) || LastingFault.Delay.IsAt(key, written)
+            || (key is { IsSize: true, IsOfTrouble: true } && key.ValueIn(written) is null));
+
+    private LiveControl UnlessSwept(LiveControl control) => InputList.Called(control.Id) is { } input
+        && swept.Any(factor => factor.Contains(input) || input.Contains(factor) || factor.Overlaps(input))
+            ? control with { Read = _ => "swept", Disabled = _ => "The sweep varies this." }
+            : control;
+
+    /// <summary>A control of the environment. It changes every set, and adds no rival.</summary>
     private LiveControl OfAllSets(InputPath input)
     {
-        LiveControl control = Of(input, layers, at => at.Written);
-        return UnlessSwept(control with
+        NamedSet? writer = Array.Find(sets, set => IsIn(input, set.Keys));
+        // A part of a set's section, such as a distribution, may mean nothing to the other sets.
+        bool isOwn = input.Entry is null && writer is not null && !IsIn(input, layers[^1])
+            && !Fits(input, layers[^1], Text(input, input.WrittenIn(writer.Keys)));
+        YamlMapping[] writers = layers.Any(layer => IsIn(input, layer)) ? layers : [scenario.Inherited];
+        return UnlessSwept(Of(input, writers, Shared) with
         {
-            Label = $"{input.Label}, in all sets",
-            Write = input.Entry is not { } entry ? control.Write
-                : (keys, value) => entry.Put(keys, Yaml.Word(value), entry.PlacesIn(keys, keys.At, "the scenario")),
+            IsOfEnvironment = true,
+            Anchor = AnchorOf(input, written),
+            Write = (keys, value) => EnvironmentEdit.Put(keys, input, NodeOf(value)),
+            Disabled = _ => isOwn ? $"Only set '{writer!.Name}' has this; change it in the file." : null,
+            Caveat = _ => Usual.NameOverriding(set => input.WrittenIn(set) is not null),
         });
+
+        YamlMapping Shared(ControlSource at) => input.Entry is not { } entry
+            ? Effective(at.Scenario, at.Written, new Values(at.Written).Only([input.Root]))
+            : Entries(at.Written.Find("sets")).OfType<YamlMapping>().Prepend(at.Written)
+                .FirstOrDefault(layer => entry.EntryIn(layer) is not null, at.Written);
     }
+
+    /// <summary>Identifies a key of a list's entry by the entry's text, as an edit may give it another number.
+    /// </summary>
+    private static string AnchorOf(InputPath input, YamlMapping layer) => input.Entry?.EntryIn(layer) is { } entry
+        ? $"{string.Join('.', input.Entry.Steps.Select(step => step.Field.Key))} of {FlowText.Inner(entry)}"
+        : input.Names[0];
 
     /// <summary>Whether a layer writes an input that can vary here, and not only the keys inside it.</summary>
     private bool IsIn(InputPath input, YamlMapping layer) => input.WrittenIn(layer) is { SaysNothing: false } own
@@ -105,7 +139,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     {
         string[] stops = [.. StopsOf(input.Field).Where(stop => stop is [.., '0' or '5', '0', 'm', 's']
             && sets.All(set => Holds(Effective(scenario, written, set.Keys), GoDuration.Parse(stop))))];
-        return Of(input, layers, at => at.Written) with { Label = $"{input.Label}, in all sets", Stops = _ => stops };
+        return Of(input, layers, at => at.Written) with { Stops = _ => stops };
     }
 
     /// <summary>Whether a set's cruise control can hold a target view time, as a study requires.</summary>
@@ -144,14 +178,23 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     private LiveControl OfCondition(InputPath input, int index)
     {
         YamlMapping Keys(YamlMapping all) => Overrides.AsSet((YamlMapping)all.Find(Conditions)!.Each[index]);
-        LiveControl control = Of(input, [Keys(written)], at => Effective(at.Scenario, at.Written, Keys(at.Written)));
+        // A condition has faults of its own, and may also change the scenario's by their paths.
+        EntryKey? own = IsIn(input, conditions[index]) ? null : input.Entry;
+        LiveControl control = Of(input, [WithEntries(conditions[index])],
+            at => own is null ? Effective(at.Scenario, at.Written, Keys(at.Written)) : Keys(at.Written));
+        string name = scenario.Conditions[index];
         return control with
         {
-            Id = $"{scenario.Conditions[index]}@{control.Id}",
-            Label = $"{control.Label}, if {scenario.Conditions[index]}",
+            Id = $"{name}@{control.Id}",
+            Anchor = $"{name}@{AnchorOf(input, own is null ? written : conditions[index])}",
+            Label = $"{control.Label}, if {name}",
             Write = (all, value) => all.With(Conditions, all.Find(Conditions)!.Each
-                .Select((one, i) => i == index ? input.PutInScenario((YamlMapping)one, NodeOf(value)) : one)),
+                .Select((condition, i) => i == index ? Put((YamlMapping)condition, value) : condition)),
         };
+
+        YamlMapping Put(YamlMapping condition, string value) => own is null
+            ? input.PutInScenario(condition, NodeOf(value))
+            : own.Put(condition, Yaml.Word(value), own.PlacesIn(condition, condition.At, $"condition '{name}'"));
     }
 
     private LiveControl Of(InputPath input, YamlMapping[] writers, Func<ControlSource, YamlMapping> effective)
@@ -162,7 +205,8 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
                 .Union(Words(input).Intersect(values))]
             : [.. Around(input, values).Where(stop => Fits(input, writers.First(one => IsIn(input, one)), stop))];
         // A set cannot unset what the scenario writes.
-        if (input.ValueIn(Effective(scenario, written)) is null) stops = [Automatic, .. stops];
+        if (input.Entry is not { IsHappening: true } && input.ValueIn(Effective(scenario, written)) is null)
+            stops = [Automatic, .. stops];
         return new LiveControl(input.Names[0], input.Label,
             at => Text(input, input.ValueIn(effective(at))),
             (keys, value) => input.Put(keys, NodeOf(value)))
@@ -218,7 +262,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     private LiveControl Strategies()
     {
         InputPath input = InputList.Called("strategies")!;
-        return new LiveControl(input.Names[0], "Strategies, in all sets",
+        return new LiveControl(input.Names[0], "Strategies",
             at => string.Join(", ", StudyOf(at.Written).Strategies.Select(one => one.Name)),
             (keys, value) => input.Put(keys, Yaml.List(value.Trim('[', ']')
                 .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))))

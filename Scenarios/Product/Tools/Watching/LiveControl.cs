@@ -12,7 +12,12 @@ namespace FlowSim.Scenarios.Watching;
 /// <param name="Scenario">The scenario as parsed.</param>
 /// <param name="Set">One of its parameter sets; in an upgrade study, the first arm (compared alternative).</param>
 /// <param name="Own">The name and keys of the set that the controls show.</param>
-internal sealed record ControlSource(YamlMapping Written, Scenario Scenario, ParameterSet Set, NamedSet Own);
+internal sealed record ControlSource(YamlMapping Written, Scenario Scenario, ParameterSet Set, NamedSet Own)
+{
+    /// <summary>The keys as they are run. Unlike <see cref="Written"/>, they may have a fault more or less than the
+    /// file, so a fault's place in them does not identify it.</summary>
+    public YamlMapping Final { get; init; } = Written;
+}
 
 /// <summary>A slider, field or group of check boxes: one value of a scenario file.</summary>
 /// <param name="Id">Its name in requests.</param>
@@ -26,6 +31,15 @@ internal sealed record LiveControl(
     /// Whether the control changes the candidate (the parameter set being edited) rather than the whole scenario.
     /// </summary>
     public bool IsOfSet { get; init; }
+
+    /// <summary>Whether it changes the environment of every set.</summary>
+    public bool IsOfEnvironment { get; init; }
+
+    /// <summary>Whether it may add or remove an entry of <c>faults</c>.</summary>
+    public bool AddsFault { get; init; }
+
+    /// <summary>What identifies it in another version of the file, in which a fault may have another place.</summary>
+    public string Anchor { get; init; } = Id;
 
     /// <summary>Slider positions in ascending order; empty for no slider.</summary>
     public Func<ControlSource, IEnumerable<string>> Stops { get; init; } = _ => [];
@@ -81,4 +95,12 @@ internal sealed record LiveControl(
 
     /// <summary>The entries of an optional list; a single value counts as one entry.</summary>
     public static IReadOnlyList<YamlNode> Entries(YamlNode? list) => list is { SaysNothing: false } ? list.Each : [];
+
+    /// <summary>Whether a key occurs at any depth.</summary>
+    public static bool Mentions(YamlNode? node, string key) => node switch
+    {
+        YamlMapping mapping => mapping.Entries.Any(entry => entry.Key.Text == key || Mentions(entry.Value, key)),
+        YamlList list => list.Items.Any(item => Mentions(item, key)),
+        _ => false,
+    };
 }

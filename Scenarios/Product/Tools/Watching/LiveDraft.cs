@@ -1,53 +1,29 @@
+using System.Security.Cryptography;
+using System.Text;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>The value that a user entered in an input control of the <c>watch</c> page, not yet validated.</summary>
-internal sealed record ControlValue(LiveControl Control, string Text);
-
 /// <summary>A parameter set's keys without its name, with <c>flags</c> written as keys.</summary>
 internal sealed record NamedSet(string Name, YamlMapping Keys)
 {
     public YamlMapping Written => Keys with { Entries = [new(Yaml.Word("name"), Yaml.Word(Name)), .. Keys.Entries] };
 
+    public string KeysText => FlowText.Inner(Keys);
+
+    /// <summary>Each value with its input's label, as in <c>KP 1, KD 2</c>.</summary>
+    public string ValuesText => string.Join(", ", Keys.Entries.SelectMany(entry => Words(entry.Key.Text, entry.Value)));
+
+    /// <summary>Why a pin is invalid in the present file; null if it is valid.</summary>
+    public string? Problem { get; init; }
+
     public bool IsCalled(string? name) => Name == name;
-}
 
-/// <summary>All edits made to one scenario on the live page.</summary>
-internal sealed record LiveEdits
-{
-    /// <summary>The changed controls, most recent last.</summary>
-    public IReadOnlyList<ControlValue> Values { get; init; } = [];
-
-    /// <summary>
-    /// The name of the set that the candidate (the set being edited) is based on; null for the first set.
-    /// </summary>
-    public string? From { get; init; }
-
-    /// <summary>Previously edited parameter sets that the user pinned to keep them in the comparison.</summary>
-    public IReadOnlyList<NamedSet> Pins { get; init; } = [];
-
-    /// <summary>The first seed when a result is being confirmed on fresh seeds; null to use the file's seeds.</summary>
-    public ulong? FirstFreshSeed { get; init; }
-
-    /// <summary>A copy with one control set; empty text resets the control.</summary>
-    public LiveEdits With(LiveControl control, string text) => this with
-    {
-        Values =
-        [
-            .. Values.Where(value => !ReferenceEquals(value.Control, control)),
-            .. text.Length > 0 ? [new ControlValue(control, text)] : (ControlValue[])[],
-        ],
-        FirstFreshSeed = null,
-    };
-
-    /// <summary>
-    /// A copy that discards the parameter set being edited and starts again from the named set's values.
-    /// </summary>
-    public LiveEdits StartingAt(string set) =>
-        this with { From = set, Values = [.. Values.Where(value => !value.Control.IsOfSet)] };
+    private static IEnumerable<string> Words(string path, YamlNode value) => value is YamlMapping section
+        ? section.Entries.SelectMany(entry => Words($"{path}.{entry.Key.Text}", entry.Value))
+        : [$"{InputList.Called(path)?.Label ?? path} {FlowText.Inner(value)}"];
 }
 
 /// <summary>A draft: the scenario as edited on the live page. Its YAML is parsed and planned like any file.</summary>
@@ -72,6 +48,21 @@ internal sealed record LiveDraft(
 
     /// <summary>Notes to show on the page, except the planner's notes that the unedited file also produces.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
+
+    /// <summary>The confirmation whose seeds it has; null if it has the file's or the control's.</summary>
+    public SeedConfirmation? Confirmation { get; init; }
+
+    /// <summary>A hash of what decides the verdict: the runs, whatever their sets are called, and the criteria.
+    /// </summary>
+    public string Inputs => Hash(
+    [
+        .. Plan.Select(run => run.Id).Distinct().Order(StringComparer.Ordinal), .. Scenario.Criteria.Decides,
+        .. Scenario.Limits.Select(limit => limit.AsSetLimit.Text),
+        .. Scenario.Criteria.Margins.Select(margin => FormattableString.Invariant($"{margin.Key} {margin.Value}")),
+    ]);
+
+    public static string Hash(IEnumerable<string> lines) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', lines))))[..16];
 
     /// <summary>Whether a control's effective value differs from its initial value.</summary>
     public bool IsChanged(LiveControl control) => control.Read(Start) != control.Read(Now);

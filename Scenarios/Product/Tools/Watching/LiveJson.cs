@@ -21,6 +21,10 @@ internal static class LiveJson
         ["isIdle"] = state.IsIdle,
         ["error"] = state.FileError ?? state.RunError ?? (state.Error is { Control: null } own ? own.Message : null),
         ["elsewhere"] = state.Elsewhere,
+        ["notices"] = Texts(state.Notices.Concat(Suspended(state)).Append(state.SaveError).OfType<string>()),
+        ["offers"] = new JsonArray([.. state.Offers.Select(offer => Named(offer.Name, offer.Summary))]),
+        ["savedAs"] = state.SavedAs,
+        ["baseline"] = state.Screen?.Baseline,
         ["progress"] = state.Progress.Share,
         ["laterBroken"] = state.Progress.LaterBroken,
         ["seeds"] = state.Screen?.Seeds ?? 0,
@@ -38,15 +42,18 @@ internal static class LiveJson
         ["addsSets"] = scenario.AddsSets,
         ["sets"] = Texts(scenario.SetsOf(state.Edits).Select(set => set.Name)),
         ["from"] = scenario.StartOf(state.Edits).Name,
-        ["pins"] = Texts(state.Edits.Pins.Select(set => set.Name)),
+        ["pins"] = new JsonArray([.. state.Edits.Pins.Select(pin =>
+            Named(pin.Name, pin.ValuesText + (pin.Problem is null ? "" : " (invalid)")))]),
+        ["undo"] = state.Edits.Discarded is [.., var last] ? last.What : null,
+        ["canDownload"] = state.Error is null,
         ["canPin"] = state.IsValid && draft.Candidate is not null,
-        ["canReset"] = state.Edits is not { Values: [], FirstFreshSeed: null, From: null },
+        ["canReset"] = state.Edits is not { Values: [], From: null },
         ["controls"] = new JsonArray([.. scenario.Controls.Select(control => Control(state, draft, control))]),
         ["notes"] = Texts([.. draft.Notes, .. scenario.Remark is { } remark ? [remark] : (string[])[]]),
         ["estimates"] = Texts(StudyEstimates.Of(draft.Scenario).Lines(draft.Plan.Select(run => run.Set.Name))),
-        ["tried"] = state.Tried,
-        ["confirmations"] = state.Confirmations,
-        ["freshSeeds"] = state.Edits.FirstFreshSeed is { } first ? scenario.SeedsFrom(first) : null,
+        ["tried"] = Math.Max(state.Tried.Count, state.Edits.Pins.Count),
+        ["confirmation"] = state.Edits.Confirmations.ToList().FindIndex(other => other == draft.Confirmation) + 1,
+        ["freshSeeds"] = draft.Confirmation?.Seeds,
         ["flags"] = FlagWarning(state, draft.Now.Set.Name)
             + CopiedFlags.Of(draft.Scenario, draft.Now.Set),
         ["flagsOf"] = draft.Now.Own.Name,
@@ -57,6 +64,17 @@ internal static class LiveJson
                 : "") + CommandHint.SeedsOption(draft.File.SeedCount),
         ["needs"] = Texts(draft.Needs),
     };
+
+    /// <summary>The pins and the confirmation that the session keeps, but that the result lacks.</summary>
+    private static IEnumerable<string> Suspended(LiveState state)
+    {
+        foreach (NamedSet pin in state.Edits.Pins.Where(pin => pin.Problem is not null))
+            yield return $"The pin {pin.Name} is left out until the file allows it again: {pin.Problem}.";
+        if (state is { Error: null, Draft.Confirmation: null, Edits.Confirmations: [.., var last] })
+            yield return $"The confirmation on seeds {last.Seeds} is of other inputs, and returns with them.";
+    }
+
+    private static JsonObject Named(string name, string text) => new() { ["name"] = name, ["text"] = text };
 
     /// <summary>A comment for each symptom of a set, so that its flags are never copied without them.</summary>
     private static string FlagWarning(LiveState state, string set) =>
@@ -75,6 +93,7 @@ internal static class LiveJson
         {
             ["id"] = control.Id,
             ["label"] = control.Label,
+            ["isOfSet"] = control.IsOfSet,
             ["value"] = value,
             ["start"] = control.Read(draft.Start),
             ["stops"] = Texts(stops),

@@ -30,11 +30,15 @@ internal sealed class LiveRoutes(LiveSession session, string fileName)
         "live/controls.js" => new PageResponse("text/javascript", ResultPage.Controls.Script),
         "live/live.css" =>
             new PageResponse("text/css", ResultPage.Theme + ResultPage.Controls.Style + Resource("live.css")),
-        "live/frame" => Frame(),
+        "live/frame" => Report(fileName, []),
+        "live/report" => session.State is { IsCurrent: true, Screen: { } screen } now && screen.Seeds == screen.OfSeeds
+            ? Report(now.Scenario!.FileName, screen.Blocks)
+            : PageResponse.Refused(HttpStatusCode.Conflict, "the results are not final"),
         "live/state" => await Poll(Number(query("after")), Number(query("drawn"))).ConfigureAwait(false),
-        "live/scenario" => session.State is { IsValid: true, Draft: { } draft }
+        // While the user's file is broken, the draft is that of its last valid version.
+        "live/scenario" => session.State is { Error: null, Draft: { } draft }
             ? new PageResponse("application/yaml", draft.Text)
-            : PageResponse.Refused(HttpStatusCode.Conflict, "the scenario has an error"),
+            : PageResponse.Refused(HttpStatusCode.Conflict, "a value is invalid"),
         _ => null,
     };
 
@@ -52,6 +56,8 @@ internal sealed class LiveRoutes(LiveSession session, string fileName)
             "select" => () => session.Select(name),
             "start-at" => () => session.StartAt(name),
             "unpin" => () => session.Unpin(name),
+            "resume" => () => session.Resume(name),
+            "undo" => session.Undo,
             "pin" => session.Pin,
             "reset" => session.Reset,
             "confirm" => session.Confirm,
@@ -99,11 +105,10 @@ internal sealed class LiveRoutes(LiveSession session, string fileName)
         return new PageResponse(PageResponse.Json, LiveJson.Of(session.State, drawn));
     }
 
-    /// <summary>The HTML report without data.</summary>
-    private PageResponse Frame()
+    private static PageResponse Report(string file, PageBlock[] blocks)
     {
         using MemoryStream page = new();
-        ResultPage.Write(page, fileName, Build.Name, []);
+        ResultPage.Write(page, file, Build.Name, blocks);
         return new PageResponse(PageResponse.Html, Encoding.UTF8.GetString(page.ToArray()));
     }
 

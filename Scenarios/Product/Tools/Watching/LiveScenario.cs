@@ -82,7 +82,7 @@ internal sealed class LiveScenario
 
     /// <summary>The parameter sets from which the user can start editing.</summary>
     public IEnumerable<NamedSet> SetsOf(LiveEdits edits) =>
-        sets.Where(set => Find(scenario, set.Name) is not null).Concat(edits.Pins);
+        sets.Where(set => Find(scenario, set.Name) is not null).Concat(edits.ValidPins);
 
     /// <summary>The parameter set from which the user started editing.</summary>
     public NamedSet StartOf(LiveEdits edits) =>
@@ -94,46 +94,66 @@ internal sealed class LiveScenario
     /// <summary>Whether the user's file plans a run with the same id.</summary>
     public bool Has(PlannedRun run) => bySeed[run.Spec.Seed].Any(own => own.Id == run.Id);
 
-    /// <summary>A seed range starting at <paramref name="first"/>, as long as the file's seed list.</summary>
-    public string SeedsFrom(ulong first) =>
-        FormattableString.Invariant($"{first}..{first + (ulong)WrittenSeeds.Count - 1}");
-
     /// <summary>An unused set name.</summary>
     public string FreeName(string wanted, LiveEdits edits) => Enumerable.Range(1, int.MaxValue)
         .Select(i => i == 1 ? wanted : FormattableString.Invariant($"{wanted}-{i}"))
         .First(name => !sets.Concat(edits.Pins).Any(set => set.IsCalled(name)));
 
-    /// <summary>Keeps those edits, made to an earlier version of the file, that still apply to this version.</summary>
-    public LiveEdits Adopted(LiveEdits edits)
+    /// <summary>A name for the candidate, made of its changes if they fit.</summary>
+    public string NameCandidate(LiveEdits edits, LiveDraft draft)
     {
-        LiveEdits adopted = new()
-        {
-            Values = [.. edits.Values.Join(Controls, value => value.Control.Id, control => control.Id,
-                (value, control) => value with { Control = control })],
-            From = edits.From,
-        };
-        foreach (NamedSet pin in edits.Pins.Where(_ => AddsSets))
-        {
-            string name = FreeName(pin.Name, adopted);
-            adopted = adopted with
-            {
-                Pins = [.. adopted.Pins, pin with { Name = name }],
-                From = pin.IsCalled(edits.From) ? name : adopted.From,
-            };
-        }
-
-        return adopted;
+        IEnumerable<string> changes =
+            from control in Controls.Intersect(edits.Values.Select(value => value.Control))
+            where control.IsOfSet && draft.IsChanged(control)
+            let key = control.Id.Split('.')[^1]
+            let value = control.Read(draft.Now)
+            select control.IsSwitch && value is "true" ? key
+                : $"{(IsStudy ? key : control.Label.Replace(' ', '-'))}={value}";
+        string from = StartOf(edits).Name;
+        string name = string.Join('+', from == SetsOf(edits).First().Name ? changes : changes.Prepend(from));
+        return FreeName(name.Length <= 36 && Scalars.SetName.Takes(Yaml.Word(name)) ? Scalars.SetCalled(name)
+            : FormattableString.Invariant($"pin-{edits.Pins.Count + 1}"), edits);
     }
 
-    /// <summary>Applies edits to the scenario.</summary>
+    /// <summary>Why edits are invalid; null if they are valid.</summary>
+    public string? ErrorOf(LiveEdits edits)
+    {
+        try
+        {
+            Draft(edits);
+            return null;
+        }
+        catch (ScenarioException wrong)
+        {
+            return ErrorOf(wrong);
+        }
+    }
+
+    /// <summary>The message without line numbers, which refer to the generated YAML.</summary>
+    public static string ErrorOf(ScenarioException wrong) => wrong.At is null ? wrong.Message
+        : Regex.Replace(wrong.Problem, @"the crash in line \d+;.*",
+            "another crash in the file; add the offline nodes there, with 'except'");
+
+    /// <summary>Applies edits to the scenario, with the seeds of the last confirmation of the same inputs.</summary>
     /// <exception cref="ScenarioException">A value is invalid.</exception>
     public LiveDraft Draft(LiveEdits edits)
     {
+        LiveDraft draft = Draft(edits, seeds: null);
+        string? inputs = edits.Confirmations is [] ? null : draft.Inputs;
+        return edits.Confirmations.LastOrDefault(confirmation => confirmation.Inputs == inputs) is { } last
+            ? Draft(edits, last.Seeds) with { Confirmation = last }
+            : draft;
+    }
+
+    /// <param name="seeds">A range that replaces the scenario's seeds; null for none.</param>
+    /// <exception cref="ScenarioException">A value is invalid.</exception>
+    public LiveDraft Draft(LiveEdits edits, string? seeds)
+    {
         // A scenario with `tune` is rewritten even without edits, or `flowsim run` would start a parameter search on
         // the download.
-        if (edits is { Values: [], Pins: [], FirstFreshSeed: null } && scenario.Tune is null)
+        if (edits is { Values: [], ValidPins: [] } && seeds is null && scenario.Tune is null)
         {
-            ControlSource start = new(written, scenario, Find(scenario, StartOf(edits).Name)!, StartOf(edits));
+            ControlSource start = SourceOf(StartOf(edits));
             string[] needs = NeedsOf(file);
             return new LiveDraft(file.Files.Root.Text + Comment(needs), file, plan, start, start)
             {
@@ -143,7 +163,10 @@ internal sealed class LiveScenario
             };
         }
 
-        LiveDraft draft = Edited(edits);
+        ControlSource ofFile = SourceOf(StartOf(edits));
+        if (edits.Values.Select(value => value.Control.IsOfSet ? null : value.Control.Disabled(ofFile))
+            .FirstOrDefault(why => why is not null) is { } refusal) throw new ScenarioException(refusal);
+        LiveDraft draft = Edited(edits, seeds);
         foreach (LiveControl control in edits.Values.Select(value => value.Control))
         {
             if (control.Disabled(draft.Start) is { } why) throw new ScenarioException(why);
@@ -152,24 +175,38 @@ internal sealed class LiveScenario
                 throw new ScenarioException($"this control accepts at most {most}; write larger values in the file");
         }
 
+        // An environment that is back at its start gives each set its own value again.
+        if (edits.Values.FirstOrDefault(value => value.Control.IsOfEnvironment && !draft.IsChanged(value.Control))
+            is { } undone) return Draft(edits.With(undone.Control, ""), seeds);
+
         // Drop the edited parameter set if none of its values has changed.
         return draft.Candidate is not null && !Controls.Any(control => control.IsOfSet && draft.IsChanged(control))
-            ? Draft(edits.StartingAt(StartOf(edits).Name))
+            ? Draft(edits.StartingAt(StartOf(edits).Name), seeds)
             : draft;
     }
 
-    private LiveDraft Edited(LiveEdits edits)
+    /// <summary>The file's values, with a set's. The first set stands in for the planned values of a pin.</summary>
+    private ControlSource SourceOf(NamedSet set) =>
+        new(written, scenario, Find(scenario, set.Name) ?? scenario.Sets[0], set);
+
+    private LiveDraft Edited(LiveEdits edits, string? seeds)
     {
         NamedSet from = StartOf(edits);
         ILookup<bool, ControlValue> ofSet =
             edits.Values.ToLookup(value => value.Control.IsOfSet && (AddsSets || !IsStudy));
         NamedSet? changed = !ofSet[true].Any() ? null
             : new NamedSet(AddsSets ? FreeName("candidate", edits) : from.Name, Applied(from.Keys, ofSet[true]));
-        YamlMapping keys = Applied(written.With(TuneFormat.Tune.Key, null), ofSet[false]);
-        if (AddsSets) keys = Added(keys, changed is null ? edits.Pins : [.. edits.Pins, changed]);
-        else if (changed is not null) keys = keys.With(SweepFormat.Sweep.Key, null).With(Sets, WrittenOut([changed]));
+        YamlMapping shown = written.With(TuneFormat.Tune.Key, null);
+        if (AddsSets) shown = Added(shown, changed is null ? edits.ValidPins : [.. edits.ValidPins, changed]);
+        else if (changed is not null) shown = shown.With(SweepFormat.Sweep.Key, null).With(Sets, WrittenOut([changed]));
+        // The environment follows the sets, so that it reaches all. Faults are added and removed last and in a fixed
+        // order, so that the other controls find theirs where the file has them.
+        shown = Applied(shown, ofSet[false].Where(value => !value.Control.AddsFault));
+        YamlMapping keys = Applied(shown,
+            Controls.Where(control => control.AddsFault).Join(ofSet[false], control => control, value => value.Control,
+                (_, value) => value));
         if (QuestionAfter(edits, from) is { } question) keys = keys.With("question", Yaml.Quoted(question));
-        if (edits.FirstFreshSeed is { } first) keys = keys.With("seeds", Yaml.Word(SeedsFrom(first)));
+        if (seeds is not null) keys = keys.With("seeds", seeds);
 
         string text = BlockText.Of(Yaml.Mapping(("format", scenario.Format), ("scenarios", Yaml.List(keys))));
         // Reuse the included files that were read with the user's file.
@@ -181,44 +218,43 @@ internal sealed class LiveScenario
         ParameterSet start = Find(scenario, from.Name) ?? Find(now, from.Name)!;
         HashSet<string> known = [.. PlanNotes.Of(plan.Where(run => run.Scenario == scenario)).Select(WithoutPlaces)];
         string[] needs = NeedsOf(read);
-        ParameterSet shown = changed is null ? Find(now, from.Name) ?? start : Find(now, changed.Name)!;
+        ParameterSet subject = changed is null ? Find(now, from.Name) ?? start : Find(now, changed.Name)!;
         return new LiveDraft(text + Comment(needs), read, runs, new ControlSource(written, scenario, start, from),
-            new ControlSource(keys, now, shown, changed ?? from))
+            new ControlSource(shown, now, subject, changed ?? from) { Final = keys })
         {
             Candidate = AddsSets ? changed : null,
             Needs = needs,
             Notes =
             [
-                .. MovesBaseline(now) ? [BaselineMoved] : (string[])[], .. scenario.CommaNotes,
+                .. MovesBaseline(edits, now) ? [BaselineMoved] : (string[])[], .. scenario.CommaNotes,
                 .. PlanNotes.Of(runs.Where(run => run.Scenario == now))
                     .Where(note => !known.Contains(WithoutPlaces(note))),
             ],
         };
     }
 
-    /// <summary>
-    /// A summary of the scenario-wide edits, shown instead of the file's question; null without such edits.
-    /// </summary>
+    /// <summary>The file's question with the scenario-wide edits, which it may contradict; null without any.</summary>
     private string? QuestionAfter(LiveEdits edits, NamedSet set)
     {
-        ControlSource start = new(written, scenario, Find(scenario, set.Name) ?? scenario.Sets[0], set);
+        ControlSource start = SourceOf(set);
         string[] changes =
         [
             .. from value in edits.Values
-               where !value.Control.IsOfSet || !AddsSets
+               where (!value.Control.IsOfSet || !AddsSets) && value.Control != EnvironmentControls.Seeds
                let was = value.Control.Read(start)
                where was != value.Text
-               select $"{value.Control.Label}: {value.Text} (the file has {was})",
+               select $"{value} instead of {was}",
         ];
-        return changes.Length == 0 ? null : $"Changed scenario. {string.Join("; ", changes)}";
+        return changes.Length == 0 ? null : $"{scenario.Question} (Changed: {string.Join("; ", changes)}.)";
     }
 
     /// <summary>
     /// Whether the edits also change the inputs of an upgrade study's baseline runs, apart from the seeds.
     /// </summary>
-    private bool MovesBaseline(Scenario now)
+    private bool MovesBaseline(LiveEdits edits, Scenario now)
     {
-        if (!IsStudy || !AddsSets) return false;
+        // The environment is meant to move the baseline.
+        if (!IsStudy || !AddsSets || edits.Values.Any(value => value.Control.IsOfEnvironment)) return false;
         int kept = now.Arms.ToList().FindIndex(arm => scenario.Arms.Any(own => own.Strategy == arm.Strategy));
         return kept >= 0 && !Has(Plan.BySeed(now, now.Sets[kept], plan[0].IsWatched)(scenario.Seeds[0]));
     }

@@ -1,83 +1,18 @@
-using System.Text.RegularExpressions;
 using System.Threading;
 using System.Threading.Tasks;
+using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>A control value that failed validation.</summary>
-/// <param name="Control">The control that caused the error; null if unknown.</param>
-/// <param name="Message">The error message, without its position in the generated YAML.</param>
-internal sealed record ControlError(LiveControl? Control, string Message);
-
-/// <summary>An immutable snapshot of the live page's state.</summary>
-internal sealed record LiveState
-{
-    /// <summary>Incremented on every update.</summary>
-    public long Revision { get; init; }
-
-    /// <summary>Incremented on every change to the controls or the file.</summary>
-    public long Generation { get; init; }
-
-    /// <summary>Cancelled when the next generation begins.</summary>
-    public CancellationToken Outdated { get; init; }
-
-    /// <summary>Whether the latest edit is still being parsed and planned.</summary>
-    public bool IsPlanning { get; init; } = true;
-
-    /// <summary>The scenarios of the last valid version of the file.</summary>
-    public IReadOnlyList<LiveScenario> Scenarios { get; init; } = [];
-
-    public LiveScenario? Scenario { get; init; }
-
-    public LiveEdits Edits { get; init; } = new();
-
-    /// <summary>The last valid draft.</summary>
-    public LiveDraft? Draft { get; init; }
-
-    public ControlError? Error { get; init; }
-
-    /// <summary>The errors of the user's file; null if it is valid.</summary>
-    public string? FileError { get; init; }
-
-    /// <summary>The error that stopped the current runs; null if there was none.</summary>
-    public string? RunError { get; init; }
-
-    public LiveProgress Progress { get; init; } = new(0, 0);
-
-    /// <summary>The latest result, which may be of an earlier generation.</summary>
-    public LiveScreen? Screen { get; init; }
-
-    public long ScreenGeneration { get; init; }
-
-    /// <summary>The revision in which <see cref="Screen"/> was last set.</summary>
-    public long ScreenRevision { get; init; }
-
-    /// <summary>
-    /// The number of distinct configurations that the user has tried in this scenario and seen results for.
-    /// </summary>
-    public int Tried { get; init; }
-
-    /// <summary>How many times the user has repeated this scenario on fresh seeds and seen results.</summary>
-    public int Confirmations { get; init; }
-
-    /// <summary>A warning from the whole file's report, such as halts in other scenarios; null if none.</summary>
-    public string? Elsewhere { get; init; }
-
-    /// <summary>Whether all work, including background reports, has finished.</summary>
-    public bool IsIdle { get; init; }
-
-    /// <summary>Whether the draft reflects the current controls and file without errors.</summary>
-    public bool IsValid => this is { IsPlanning: false, Draft: not null, Error: null, FileError: null };
-
-    public bool IsCurrent => IsValid && Screen is not null && ScreenGeneration == Generation;
-}
-
 /// <summary>The live page's state, shared by all browsers, and the operations that change it.</summary>
-internal sealed class LiveSession : IDisposable
+/// <param name="files">Saves each change; null to save none.</param>
+internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
 {
     public const int MostPins = 12;
+
+    private const string NotLoaded = "the scenario file is not loaded";
 
     private const ulong SeedBlock = 1_000;
 
@@ -85,13 +20,12 @@ internal sealed class LiveSession : IDisposable
     private readonly Lock changing = new();
 
     private readonly Lock gate = new();
-    private readonly Dictionary<string, LiveEdits> editsByScenario = [];
-    private readonly HashSet<(string Scenario, string Values)> tried = [];
-    private readonly HashSet<(string Scenario, ulong FirstSeed)> confirmed = [];
+    private readonly OrderedDictionary<string, LiveEdits> editsByScenario = [];
     private readonly HashSet<ulong> usedSeeds = [];
+    private string[] scenarioNames = [];
     private CancellationTokenSource work = new();
     private TaskCompletionSource updated = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private volatile LiveState state = new();
+    private volatile LiveState state = new() { Offers = files?.Find() ?? [] };
 
     public LiveState State => state;
 
@@ -119,7 +53,12 @@ internal sealed class LiveSession : IDisposable
             LiveScenario[] all = [.. selection.Of(plan).Select(run => run.Scenario).Distinct()
                 .Select(scenario => new LiveScenario(file, scenario, plan))];
             usedSeeds.UnionWith(all.SelectMany(scenario => scenario.WrittenSeeds));
-            return Showing(before with { Scenarios = all, FileError = null }, before.Scenario?.Name);
+            string[] former = scenarioNames;
+            scenarioNames = [.. file.Scenarios.Where(scenario => scenario.World is null)
+                .Select(scenario => scenario.Name).Union(all.Select(scenario => scenario.Name))];
+            List<string> notices = [.. before.Notices];
+            string? shown = FollowRenaming(editsByScenario, former, before.Scenario?.Name, notices);
+            return Showing(before with { Scenarios = all, FileError = null, Notices = notices }, shown);
         }
         catch (ScenarioException wrong)
         {
@@ -128,7 +67,7 @@ internal sealed class LiveSession : IDisposable
     });
 
     /// <summary>Switches scenario. Each scenario keeps its edits.</summary>
-    public void Select(string scenario) => Change(before => Showing(before, scenario),
+    public void Select(string scenario) => Change(before => Showing(before with { Notices = [] }, scenario),
         now => now.Scenarios.Any(one => one.Name == scenario) ? null : "there is no such scenario");
 
     /// <summary>Sets an input control on the page; an empty value resets it.</summary>
@@ -136,50 +75,61 @@ internal sealed class LiveSession : IDisposable
         now => ControlOf(now, control) is null ? "there is no such control" : null);
 
     /// <summary>Sets the controls to a parameter set's values.</summary>
-    public void StartAt(string set) => Edit(now => now.Edits.StartingAt(set) with { FirstFreshSeed = null },
-        now => now.Scenario!.SetsOf(now.Edits).Any(one => one.IsCalled(set)) ? null : "there is no such set");
+    public void StartAt(string set) => Edit(now => now.Edits.Remembering(now.Edits.CandidateText).StartingAt(set),
+        now => now.Scenario!.SetsOf(now.Edits).Any(other => other.IsCalled(set)) ? null : "there is no such set");
 
     /// <summary>Resets all controls. Pinned sets stay.</summary>
-    public void Reset() => Edit(now => new LiveEdits { Pins = now.Edits.Pins }, _ => null);
+    public void Reset() => Edit(
+        now => now.Edits.Remembering(string.Join(", ", now.Edits.Values)).StartingAt(null) with { Values = [] },
+        _ => null);
 
-    /// <summary>
-    /// Keeps the edited parameter set in the comparison, named after its changes. The page's input controls keep their
-    /// values.
-    /// </summary>
-    public void Pin() => Edit(now =>
-    {
-        LiveDraft draft = now.Draft!;
-        LiveControl[] moved = [.. now.Scenario!.Controls.Where(control => control.IsOfSet && draft.IsChanged(control)
-            && now.Edits.Values.Any(value => ReferenceEquals(value.Control, control)))];
-        string from = now.Scenario.StartOf(now.Edits).Name;
-        string wanted = string.Join('+', moved.Select(one => one.IsSwitch && one.Read(draft.Now) is "true"
-            ? one.Id.Split('.')[^1]
-            : $"{(now.Scenario.IsStudy ? one.Id.Split('.')[^1] : one.Label.Replace(' ', '-'))}={one.Read(draft.Now)}"));
-        if (from != now.Scenario.SetsOf(now.Edits).First().Name) wanted = $"{from}+{wanted}";
-        string name = now.Scenario.FreeName(
-            wanted.Length <= 36 && Scalars.SetName.Takes(Yaml.Word(wanted)) ? Scalars.SetCalled(wanted) : "pinned",
-            now.Edits);
-        return now.Edits.StartingAt(name) with { Pins = [.. now.Edits.Pins, draft.Candidate! with { Name = name }] };
-    }, now => !now.IsValid || now.Draft!.Candidate is null ? "there is no candidate to pin"
-        : now.Edits.Pins.Count >= MostPins ? $"at most {MostPins} sets can be pinned; remove one"
-        : null);
+    /// <summary>Keeps the candidate in the comparison. The controls keep their values.</summary>
+    public void Pin() => Edit(now => now.Edits.Pinning(now.Scenario!.NameCandidate(now.Edits, now.Draft!)),
+        now => !now.IsValid || now.Draft!.Candidate is null ? "there is no candidate to pin"
+            : now.Edits.Pins.Count >= MostPins ? $"at most {MostPins} sets can be pinned; remove one"
+            : null);
 
-    /// <summary>Removes a pinned parameter set, and any edited set based on it.</summary>
+    /// <summary>Removes a pin, and a candidate that is based on it.</summary>
     public void Unpin(string set) => Edit(now =>
-        (now.Edits.From == set ? now.Edits.StartingAt(set) with { From = null } : now.Edits) with
-        {
-            Pins = [.. now.Edits.Pins.Where(pin => !pin.IsCalled(set))],
-            FirstFreshSeed = null,
-        }, now => now.Edits.Pins.Any(pin => pin.IsCalled(set)) ? null : "there is no such pinned set");
+    {
+        LiveEdits edits = now.Edits.Remembering($"the pin {set}");
+        if (edits.From == set) edits = edits.StartingAt(null);
+        return edits with { Pins = [.. edits.Pins.Where(pin => !pin.IsCalled(set))] };
+    }, now => now.Edits.Pins.Any(pin => pin.IsCalled(set)) ? null : "there is no such pinned set");
+
+    /// <summary>Restores what was last discarded.</summary>
+    public void Undo() => Change(before =>
+    {
+        LiveEdits rest = before.Edits with { Discarded = [.. before.Edits.Discarded.SkipLast(1)] };
+        editsByScenario[before.Scenario!.Name] = rest.Restoring(before.Edits.Discarded[^1].Edits);
+        return Showing(before with { Notices = [] }, before.Scenario.Name);
+    }, now => now.Edits.Discarded is [] ? "there is nothing to undo" : null);
+
+    /// <summary>Continues a saved session. Its file stays as it is, as another process may still be writing it.
+    /// </summary>
+    public void Resume(string name) => Change(before =>
+    {
+        SavedSession saved = before.Offers.First(offer => offer.Name == name);
+        List<string> notices = [];
+        string? shown = FollowRenaming(saved.Edits, [.. saved.Edits.Keys], saved.Shown, notices);
+        foreach ((string scenario, LiveEdits edits) in saved.Edits.Where(pair => pair.Value.HasWork))
+            editsByScenario[scenario] = editsByScenario.GetValueOrDefault(scenario, new()).Restoring(edits);
+        return Showing(before with { Offers = [], Notices = notices }, shown);
+    }, now => now.Scenario is null ? NotLoaded
+        : now.Offers.Any(offer => offer.Name == name) ? null : "there is no such session");
 
     /// <summary>Repeats the comparison on the same number of seeds, all unused in this session.</summary>
-    public void Confirm() => Edit(
-        now => now.Edits with { FirstFreshSeed = FreshSeeds(now.Scenario!.WrittenSeeds.Count) },
-        now => now.IsValid ? null : "there is no result to confirm");
+    public void Confirm() => Edit(now =>
+    {
+        LiveDraft draft = now.Draft!;
+        int count = (int)SeedsFormat.Count(draft.Now.Written.Find("seeds"));
+        SeedConfirmation next = new(FreshSeeds(count), count, draft.Confirmation?.Inputs ?? draft.Inputs);
+        return now.Edits with { Confirmations = [.. now.Edits.Confirmations, next] };
+    }, now => now.IsValid ? null : "there is no result to confirm");
 
     /// <summary>Publishes progress, unless a newer edit has superseded the given generation.</summary>
     public void Show(long generation, LiveProgress progress, LiveScreen? screen) => Update(generation, now =>
-        screen is null ? now with { Progress = progress } : Counted(now, isShown: true) with
+        screen is null ? now with { Progress = progress } : now with
         {
             Progress = progress,
             Screen = screen,
@@ -212,8 +162,8 @@ internal sealed class LiveSession : IDisposable
     }
 
     private void Edit(Func<LiveState, LiveEdits> edit, Func<LiveState, string?> refusal) =>
-        Change(before => Drafted(before with { Edits = edit(before) }),
-            now => now.Scenario is null ? "the scenario file is not loaded" : refusal(now));
+        Change(before => Drafted(before with { Edits = edit(before), Notices = [] }),
+            now => now.Scenario is null ? NotLoaded : refusal(now));
 
     /// <summary>Applies a change and cancels the outdated work.</summary>
     /// <exception cref="ScenarioException">The request does not apply to the present state; nothing changed.
@@ -224,17 +174,19 @@ internal sealed class LiveSession : IDisposable
         {
             LiveState before = state;
             if (refusal?.Invoke(before) is { } why) throw new ScenarioException(why);
+            before = before with { Edits = before.Edits with { Tried = before.Tried } };
+            if (before.Scenario is not null) editsByScenario[before.Scenario.Name] = before.Edits;
             Update(now => now with { Generation = now.Generation + 1, IsPlanning = true, IsIdle = false });
             work.Cancel();
             work = new CancellationTokenSource();
             LiveState after = before with { Error = new ControlError(null, "internal error; see the terminal") };
             try
             {
-                after = change(before);
+                after = Saved(change(before));
             }
             finally
             {
-                Update(now => Counted(now with
+                Update(now => now with
                 {
                     Outdated = work.Token,
                     IsPlanning = false,
@@ -244,79 +196,96 @@ internal sealed class LiveSession : IDisposable
                     Draft = after.Draft,
                     Error = after.Error,
                     FileError = after.FileError,
+                    Notices = after.Notices,
+                    Offers = after.Offers,
+                    SavedAs = after.SavedAs,
+                    SaveError = after.SaveError,
                     RunError = null,
                     Progress = new LiveProgress(0, 0),
-                }, isShown: false));
+                });
             }
         }
     }
 
+    /// <summary>Saves a state before the page learns of it, so that no acknowledged change can be lost.</summary>
+    private LiveState Saved(LiveState next)
+    {
+        if (files is null || next.Draft is null) return next;
+        try
+        {
+            files.Save(next.Draft, editsByScenario);
+            return next with { SavedAs = files.Own, SaveError = null };
+        }
+        catch (Exception failed) when (failed is IOException or UnauthorizedAccessException or ScenarioException)
+        {
+            return next with { SaveError = $"The last change was not saved: {InputFile.OneLine(failed.Message)}." };
+        }
+    }
+
+    /// <summary>Moves edits to their scenarios' new names, if as many names came as went.</summary>
+    /// <param name="former">The names in the version of the file that the edits were made to.</param>
+    /// <returns>The new name of the shown scenario.</returns>
+    private string? FollowRenaming(
+        OrderedDictionary<string, LiveEdits> all, string[] former, string? shown, List<string> notices)
+    {
+        string[] gone = [.. former.Except(scenarioNames)], added = [.. scenarioNames.Except(all.Keys)];
+        foreach ((int index, string name) in gone.Index())
+        {
+            bool hasWork = all[name].HasWork;
+            if (gone.Length == added.Length)
+            {
+                all[added[index]] = all[name];
+                if (shown == name) shown = added[index];
+                if (hasWork) notices.Add($"The scenario {name} is now called {added[index]}.");
+            }
+            else if (hasWork)
+            {
+                notices.Add($"The file no longer has the scenario {name}. Its pins and values return with it.");
+                continue;
+            }
+
+            all.Remove(name);
+        }
+
+        foreach (string name in scenarioNames) all.TryAdd(name, new LiveEdits());
+        return shown;
+    }
+
     private LiveState Showing(LiveState before, string? name)
     {
-        LiveScenario scenario = before.Scenarios.FirstOrDefault(one => one.Name == name, before.Scenarios[0]);
-        return Drafted(before with
-        {
-            Scenario = scenario,
-            Edits = scenario.Adopted(editsByScenario.GetValueOrDefault(scenario.Name) ?? new LiveEdits()),
-            Draft = null,
-        });
+        LiveScenario scenario = before.Scenarios.FirstOrDefault(other => other.Name == name, before.Scenarios[0]);
+        List<string> notices = [.. before.Notices];
+        LiveEdits edits = new EditAdoption(scenario, notices).Adopt(editsByScenario[scenario.Name]);
+        return Drafted(before with { Scenario = scenario, Edits = edits, Draft = null, Notices = notices });
     }
 
     private LiveState Drafted(LiveState next)
     {
         (LiveScenario scenario, LiveEdits edits) = (next.Scenario!, next.Edits);
-        editsByScenario[scenario.Name] = edits;
+        if (edits.From is not null || edits.CandidateText is not "")
+            edits = edits with { From = scenario.StartOf(edits).Name, FromKeys = scenario.StartOf(edits).KeysText };
         try
         {
-            return next with { Draft = scenario.Draft(edits), Error = null };
+            LiveDraft draft = scenario.Draft(edits);
+            usedSeeds.UnionWith(SeedsFormat.Shape.Read(draft.Now.Written.Find("seeds")!));
+            next = next with { Edits = edits with { Candidate = draft.Candidate }, Draft = draft, Error = null };
         }
         catch (ScenarioException wrong)
         {
             // Blame the most recent edit whose removal clears this error.
-            ControlValue? cause = edits.Values.Reverse().FirstOrDefault(value =>
-                ErrorOf(scenario, edits.With(value.Control, "")) != WithoutPlace(wrong));
-            return next with
+            string message = LiveScenario.ErrorOf(wrong);
+            ControlValue? cause = edits.Values.Reverse()
+                .FirstOrDefault(value => scenario.ErrorOf(edits.With(value.Control, "")) != message);
+            next = next with
             {
+                Edits = edits,
                 Draft = next.Draft ?? scenario.Draft(new LiveEdits()),
-                Error = new ControlError(cause?.Control, WithoutPlace(wrong)),
+                Error = new ControlError(cause?.Control, message),
             };
         }
-    }
 
-    private static string? ErrorOf(LiveScenario scenario, LiveEdits edits)
-    {
-        try
-        {
-            scenario.Draft(edits);
-            return null;
-        }
-        catch (ScenarioException wrong)
-        {
-            return WithoutPlace(wrong);
-        }
-    }
-
-    /// <summary>The message without line numbers, which refer to the generated YAML.</summary>
-    private static string WithoutPlace(ScenarioException wrong) => wrong.At is null ? wrong.Message
-        : Regex.Replace(wrong.Problem, @"the crash in line \d+;.*",
-            "another crash in the file; add the offline nodes there, with 'except'");
-
-    /// <summary>
-    /// Counts the configurations that the user tried, and the repeats on fresh seeds. Each counts once its first result
-    /// is shown.
-    /// </summary>
-    private LiveState Counted(LiveState now, bool isShown)
-    {
-        if (now is not { Scenario: { } scenario, Draft: { } draft }) return now;
-        LiveControl[] chosen = [.. scenario.Controls.Where(control => control.IsOfSet || scenario.IsStudy)];
-        if (isShown && chosen.Any(draft.IsChanged))
-            tried.Add((scenario.Name, string.Join('\n', chosen.Select(control => control.Read(draft.Now)))));
-        if (isShown && now.Edits.FirstFreshSeed is { } first) confirmed.Add((scenario.Name, first));
-        return now with
-        {
-            Tried = tried.Count(one => one.Scenario == scenario.Name),
-            Confirmations = confirmed.Count(one => one.Scenario == scenario.Name),
-        };
+        editsByScenario[scenario.Name] = next.Edits;
+        return next;
     }
 
     /// <summary>
@@ -325,6 +294,8 @@ internal sealed class LiveSession : IDisposable
     /// </summary>
     private ulong FreshSeeds(int count)
     {
+        usedSeeds.UnionWith(editsByScenario.Values.SelectMany(edits => edits.Confirmations)
+            .Select(confirmation => confirmation.LastSeed));
         ulong first = (usedSeeds.Where(seed => seed < long.MaxValue / 2).DefaultIfEmpty().Max() / SeedBlock + 1)
             * SeedBlock + 1;
         while (Range().Any(usedSeeds.Contains)) first += SeedBlock;

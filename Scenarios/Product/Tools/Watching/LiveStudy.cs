@@ -16,10 +16,19 @@ namespace FlowSim.Scenarios.Watching;
 
 /// <summary>The result shown on the live page, from the seeds finished so far.</summary>
 /// <param name="Result">The typed result.</param>
-/// <param name="Data">The result, serialized for the HTML report.</param>
+/// <param name="Blocks">The result, as the HTML report holds it.</param>
 /// <param name="Seeds">Number of seeds evaluated.</param>
 /// <param name="OfSeeds">Total number of seeds.</param>
-internal sealed record LiveScreen(ScenarioResult Result, string Data, int Seeds, int OfSeeds);
+internal sealed record LiveScreen(ScenarioResult Result, PageBlock[] Blocks, int Seeds, int OfSeeds)
+{
+    public string Data => ResultPage.Data(Blocks);
+
+    /// <summary>What all tabs compare the sets with; null without a comparison.</summary>
+    public string? Baseline { get; } = Result is { Sets.Count: > 1, Map: null, RareCause: null }
+        && Result.Estimates.Any(estimate => estimate.VersusBaseline is not null)
+            ? ResultBlocks.NameBaseline(new ArmLabels(Result).Labelled())
+            : null;
+}
 
 /// <summary>Progress of a draft's runs.</summary>
 /// <param name="Share">The finished fraction of the uncached runs.</param>
@@ -85,7 +94,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         limit.CancelAfter(TimeSpan.FromSeconds(3));
-        LiveDraft draft = scenario.Draft(new LiveEdits { FirstFreshSeed = 1 });
+        LiveDraft draft = scenario.Draft(new LiveEdits(), seeds: "1..3");
         try
         {
             // Tiered compilation optimizes frequently called methods in the background.
@@ -157,6 +166,6 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
         };
         ScenarioOutcome outcome = Evaluation.Evaluate(on);
         page.Add(outcome);
-        return new LiveScreen(outcome.Result, ResultPage.Data(page.Beside([])), shown, seeds.Length);
+        return new LiveScreen(outcome.Result, [.. page.Beside([])], shown, seeds.Length);
     }
 }

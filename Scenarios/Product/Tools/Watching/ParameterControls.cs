@@ -2,19 +2,13 @@ using System.Numerics;
 using FlowSim.HotStuff;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
-using static System.FormattableString;
 using static FlowSim.Scenarios.Watching.LiveControl;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>
-/// The <c>watch</c> page's input controls for scenarios other than upgrade studies: cruise control, timeout and offline
-/// nodes.
-/// </summary>
+/// <summary>The controls of cruise control and the timeout, for scenarios other than upgrade studies.</summary>
 internal static class ParameterControls
 {
-    private const string Faults = "faults";
-    private const string Crash = "crash";
     private const string LongestView = "1m";
 
     /// <summary>All controls, in display order.</summary>
@@ -37,19 +31,7 @@ internal static class ParameterControls
                 : null,
         },
         .. Declared(ParameterFormat.FlagSettings.OrderBy(setting => !setting.Field.IsOfCruiseControl)),
-        new("offline", "Nodes offline", at => Invariant($"{OfflineIn(at)}"), WithOffline)
-        {
-            Stops = at => Steps(0, ConsensusNodes(at) / 2, 1),
-            Disabled = at => at.Scenario.Map?.Text.Faults().Any(fault => fault.Kind is Crash) is true
-                ? "An axis of the map sets the offline nodes."
-                : null,
-            Caveat = at => Invariant($"Of {ConsensusNodes(at)} consensus nodes, in all sets")
-                + (HasOtherOutages(at) ? "; the file's other outages also apply." : "."),
-        },
     ];
-
-    /// <summary>Whether the control for offline nodes edits an entry of <c>faults</c> or <c>liars</c>.</summary>
-    public static bool Covers(YamlMapping entry) => entry.Find(Crash) is not null && OfflineOf(entry) is not null;
 
     private static IEnumerable<LiveControl> Declared(IEnumerable<Setting<Parameters>> settings) =>
         from setting in settings
@@ -87,52 +69,4 @@ internal static class ParameterControls
         ((string[])["upgrade", "protocol", "grid"]).Any(section => Mentions(at.Written.Find(section), key))
             ? "An image or a governance action in the file overrides this where it applies."
             : null;
-
-    private static bool Mentions(YamlNode? node, string key) => node switch
-    {
-        YamlMapping mapping => mapping.Find(key) is not null || mapping.Entries.Any(one => Mentions(one.Value, key)),
-        YamlList list => list.Items.Any(item => Mentions(item, key)),
-        _ => false,
-    };
-
-    private static int ConsensusNodes(ControlSource at) => at.Scenario.Nodes.Count(node => node.Role == Role.Consensus);
-
-    private static long OfflineIn(ControlSource at) =>
-        Entries(at.Written.Find(Faults)).Select(OfflineOf).FirstOrDefault(who => who is not null) is { } nodes
-            ? nodes.Count ?? ConsensusNodes(at) * nodes.SharePerMillion!.Value / 1_000_000
-            : 0;
-
-    /// <summary>
-    /// The fault's node selection, if the fault keeps randomly drawn consensus nodes offline for the whole run;
-    /// otherwise null.
-    /// </summary>
-    private static WrittenChoice? OfflineOf(YamlNode fault) => FaultFormat.Shape.Read(fault) is WrittenFault.AtNodes
-    {
-        Kind: Crash,
-        Who: { Role: Role.Consensus, IsDrawn: true, Names: null, Region: null, Operator: null, Except.Count: 0 },
-    } crash && crash.During.From == SimTime.Zero && crash.During.Until == SimTime.Never ? crash.Who : null;
-
-    private static bool HasOtherOutages(ControlSource at) =>
-        at.Scenario.Outages is not null || Mentions(at.Written.Find("conditions"), Crash)
-        || Entries(at.Written.Find(Faults)).Count(fault => Mentions(fault, Crash)) > (OfflineIn(at) > 0 ? 1 : 0);
-
-    /// <summary>
-    /// Sets how many consensus nodes are offline. The fault keeps its list index, which seeds its choice of nodes, so a
-    /// larger count selects a superset.
-    /// </summary>
-    private static YamlMapping WithOffline(YamlMapping scenario, string value)
-    {
-        List<YamlNode> faults = [.. Entries(scenario.Find(Faults))];
-        int place = faults.FindIndex(fault => OfflineOf(fault) is not null);
-        YamlMapping nodes = Yaml.Mapping(
-            ("role", Yaml.Word("consensus")), (value.EndsWith('%') ? "share" : "count", Yaml.Word(value)));
-        if (value.TrimEnd('%', ' ') is "0")
-        {
-            if (place >= 0) faults.RemoveAt(place);
-        }
-        else if (place >= 0) faults[place] = ((YamlMapping)faults[place]).With(Crash, nodes);
-        else faults.Add(Yaml.Mapping((Crash, nodes), ("during", Yaml.Word("0s.."))));
-
-        return scenario.With(Faults, faults.Count > 0 ? Yaml.List(faults) : null);
-    }
 }

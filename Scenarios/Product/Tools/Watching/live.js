@@ -3,6 +3,8 @@
 // The controls of `flowsim watch`. The server holds all state, and validates every value. This script sends changes,
 // shows the state that comes back, and hands each result to the report in the frame.
 
+/** @typedef {{ name: string, text: string }} Named */
+
 /**
  * @typedef {object} Panel
  * @property {string[]} scenarios
@@ -11,14 +13,16 @@
  * @property {boolean} addsSets
  * @property {string[]} sets
  * @property {string} from
- * @property {string[]} pins
+ * @property {Named[]} pins With their values.
+ * @property {string | null} undo What was last discarded.
+ * @property {boolean} canDownload
  * @property {boolean} canPin
  * @property {boolean} canReset
- * @property {Control[]} controls
+ * @property {(Control & { isOfSet: boolean })[]} controls
  * @property {string[]} notes
  * @property {string[]} estimates From the schedule, so they need no run.
  * @property {number} tried
- * @property {number} confirmations
+ * @property {number} confirmation Its number, from 1.
  * @property {string | null} freshSeeds
  * @property {string} flags
  * @property {string} flagsOf The set that the controls show.
@@ -36,6 +40,10 @@
  * @property {boolean} isCurrent Whether the latest result is of this generation.
  * @property {string | null} error
  * @property {string | null} elsewhere
+ * @property {string[]} notices What happened to pins, values and confirmations.
+ * @property {Named[]} offers The sessions that can be resumed.
+ * @property {string | null} savedAs
+ * @property {string | null} baseline
  * @property {number} progress From 0 to 1.
  * @property {number} laterBroken
  * @property {number} seeds
@@ -54,7 +62,7 @@ let state = null;
 const unsent = [];
 /** The generation of the last acknowledged change. */
 let awaited = 0;
-let isConnected = true;
+let isConnected = true, isOfferDeclined = false;
 /** The scenario and the kinds of the controls that were built. */
 let layout = '';
 /** @type {Map<string, (control: Control) => void>} */
@@ -62,6 +70,9 @@ const updaters = new Map();
 
 /** @param {string} id */
 const byId = id => /** @type {HTMLElement} */ (document.getElementById(id));
+
+/** What a button says while an error keeps it from working. */
+const fixFirst = 'Fix the error first.';
 
 /** @param {number} number @param {string} noun */
 const count = (number, noun) => `${number} ${noun}${number === 1 ? '' : 's'}`;
@@ -102,16 +113,17 @@ const addControl = control => {
 };
 
 /**
- * Rebuilds a list only if its texts changed, so that the focus stays.
+ * Rebuilds a list only if its items changed, so that the focus stays.
+ * @template T
  * @param {HTMLElement} list
- * @param {string[]} texts
- * @param {(text: string) => HTMLElement} itemOf
+ * @param {T[]} items
+ * @param {(item: T) => HTMLElement} itemOf
  */
-const showList = (list, texts, itemOf) => {
-  const key = JSON.stringify(texts);
+const showList = (list, items, itemOf) => {
+  const key = JSON.stringify(items);
   if (list.dataset.key === key) return;
   list.dataset.key = key;
-  list.replaceChildren(...texts.map(itemOf));
+  list.replaceChildren(...items.map(itemOf));
 };
 
 /** @param {string} id @param {string[]} options @param {string} chosen */
@@ -122,14 +134,14 @@ const showSelect = (id, options, chosen) => {
   byId(`${id}-row`).hidden = options.length < 2;
 };
 
-/** @param {string} name */
-const buildPin = name => {
+/** @param {Named} pin */
+const buildPin = ({ name, text }) => {
   const remove = element('button', { type: 'button', 'aria-label': `Unpin ${name}` }, 'Unpin');
   remove.addEventListener('click', () => {
     send({ action: 'unpin', name });
     byId('pin').focus();
   });
-  return element('li', {}, name, remove);
+  return element('li', {}, element('div', {}, element('b', {}, name), element('p', { class: 'hint' }, text)), remove);
 };
 
 /** @param {Panel} panel */
@@ -141,13 +153,15 @@ const triedText = panel => {
 
 /** @param {Panel} panel @param {State} now */
 const showPanel = (panel, now) => {
-  const wanted = JSON.stringify([panel.scenario, panel.controls.map(one => [one.id, one.isSwitch, one.choices,
-    one.isMenu, one.stops.length > 0])]);
-  if (wanted !== layout) byId('controls').replaceChildren(...panel.controls.map(addControl));
+  const wanted = JSON.stringify([panel.scenario, panel.controls.map(control =>
+    [control.id, control.label, control.isSwitch, control.choices, control.isMenu, control.stops.length > 0])]);
+  if (wanted !== layout) {
+    byId('controls').replaceChildren(...panel.controls.filter(control => control.isOfSet).map(addControl));
+    byId('shared').replaceChildren(...panel.controls.filter(control => !control.isOfSet).map(addControl));
+  }
   layout = wanted;
   for (const control of panel.controls) updaters.get(control.id)?.(control);
   write(byId('heading'), panel.addsSets ? 'Candidate' : panel.isStudy ? 'Upgrade study' : 'Parameters');
-  document.body.classList.toggle('study', panel.isStudy);
   showSelect('scenario', panel.scenarios, panel.scenario);
   showSelect('from', panel.sets, panel.from);
   showList(byId('pins'), panel.pins, buildPin);
@@ -156,8 +170,11 @@ const showPanel = (panel, now) => {
     note => element('li', {}, note));
   byId('pin').hidden = !panel.addsSets;
   byId('flags').hidden = panel.isStudy;
-  const enabled =
-    { pin: panel.canPin, flags: now.isValid, download: now.isValid, confirm: now.isValid, reset: panel.canReset };
+  byId('undo').hidden = panel.undo === null;
+  write(byId('undo'), `Undo: restore ${panel.undo}`);
+  write(byId('saved'), now.savedAs ? `Saved in ${now.savedAs}` : '');
+  const enabled = { pin: panel.canPin, flags: now.isValid, download: panel.canDownload, confirm: now.isValid,
+    'save-report': now.isValid, reset: panel.canReset };
   // Not `disabled`, which would drop the keyboard focus.
   for (const [id, isOn] of Object.entries(enabled)) byId(id).setAttribute('aria-disabled', String(!isOn));
   write(byId('tried'), triedText(panel));
@@ -167,7 +184,8 @@ const showPanel = (panel, now) => {
 /** @param {State} now @returns {[kind: string, text: string]} */
 const statusOf = now => {
   const outdated = now.screen > 0 ? ' The results below are outdated.' : '';
-  if (!isConnected) return ['failed', 'flowsim watch has stopped. This is its last result.'];
+  const saved = now.savedAs ? ` The session is saved in ${now.savedAs}.` : '';
+  if (!isConnected) return ['failed', `flowsim watch has stopped. This is its last result.${saved}`];
   if (isSettled() && (!now.isValid || now.error))
     return ['failed', (now.error ? 'Stopped by an error.' : 'A value is invalid.') + (now.isCurrent ? '' : outdated)];
   const broken = isSettled() && now.laterBroken > 0
@@ -176,7 +194,7 @@ const statusOf = now => {
   const pending = broken && !now.panel?.isStudy ? 'failed' : 'interim';
   if (!isSettled() || !now.isCurrent) return [pending, `Simulating…${outdated}${broken}`];
   const fresh = now.panel?.freshSeeds
-    ? ` (confirmation ${now.panel.confirmations}, on fresh seeds ${now.panel.freshSeeds})` : '';
+    ? ` (confirmation ${now.panel.confirmation}, on fresh seeds ${now.panel.freshSeeds})` : '';
   const seeds = `${now.seeds} of ${count(now.ofSeeds, 'seed')}${fresh}`;
   return now.seeds < now.ofSeeds ? [pending, `Interim: ${seeds}.${broken}`] : ['final', seeds];
 };
@@ -186,6 +204,7 @@ const showStatus = () => {
   const [kind, text] = statusOf(state), isCurrent = isSettled() && state.isCurrent;
   byId('bar').className = kind;
   write(byId('status'), text);
+  write(byId('baseline'), state.baseline ? `Baseline: ${state.baseline}` : '');
   // Show estimates for the current values only until the final result arrives.
   const estimates = kind === 'interim' && isSettled() ? state.panel?.estimates ?? [] : [];
   showList(byId('estimates'), estimates, estimate => element('li', {}, estimate));
@@ -202,6 +221,10 @@ const render = () => {
   if (!isSettled()) return;
   write(byId('error'), state.error ?? '');
   byId('error').hidden = state.error === null;
+  if (state.isValid && byId('said').textContent === fixFirst) write(byId('said'), '');
+  showList(byId('notices'), state.notices, notice => element('li', {}, notice));
+  showList(byId('sessions'), state.offers, ({ name, text }) => element('option', { value: name }, `${text} (${name})`));
+  byId('offer').hidden = isOfferDeclined || state.offers.length === 0;
   if (state.panel) showPanel(state.panel, state);
 };
 
@@ -249,16 +272,52 @@ const follow = async () => {
 const onClick = (id, act) => byId(id).addEventListener('click', async () => {
   while (isConnected && !isSettled()) await pause(15);
   if (state?.panel && byId(id).getAttribute('aria-disabled') !== 'true') act(state.panel);
-  else if (id !== 'reset') write(byId('said'), state?.isValid ? 'Change a parameter first.' : 'Fix the error first.');
+  else if (id !== 'reset') write(byId('said'), state?.isValid ? 'Change a parameter first.' : fixFirst);
 });
 
-onClick('pin', () => send({ action: 'pin' }));
-onClick('reset', () => send({ action: 'reset' }));
-onClick('confirm', () => send({ action: 'confirm' }));
-onClick('download', panel => {
-  element('a', { href: 'live/scenario', download: panel.fileName }).click();
-  write(byId('said'), `To reproduce: ${panel.command}`);
+/**
+ * Hands a file to the browser only once all of it has arrived, so that a failure can be told.
+ * @param {string} route
+ * @param {string} name
+ * @param {string} success
+ */
+const download = async (route, name, success) => {
+  try {
+    const response = await fetch(route);
+    if (!response.ok) return write(byId('said'), `Not downloaded: ${await response.text()}.`);
+    element('a', { href: URL.createObjectURL(await response.blob()), download: name }).click();
+    return write(byId('said'), success);
+  } catch {
+    return write(byId('said'), 'Not downloaded: flowsim watch does not answer.');
+  }
+};
+
+/** A frame cannot break across sheets, so a copy of its content is printed, with its styles in a shadow tree. */
+const copyForPrint = () => {
+  const frame = /** @type {HTMLIFrameElement} */ (byId('results')), report = frame.contentDocument;
+  if (!report) return;
+  frame.classList.add('paper');
+  frame.contentWindow?.dispatchEvent(new Event('beforeprint'));
+  const copy = /** @type {HTMLElement} */ (report.body.cloneNode(true)), styles = new CSSStyleSheet();
+  for (const [i, menu] of report.querySelectorAll('select').entries())
+    copy.querySelectorAll('select')[i].selectedIndex = menu.selectedIndex;
+  styles.replaceSync(report.querySelector('style')?.textContent ?? '');
+  const shadow = byId('printout').shadowRoot ?? byId('printout').attachShadow({ mode: 'open' });
+  shadow.adoptedStyleSheets = [styles];
+  shadow.replaceChildren(element('div', { class: report.documentElement.className }, copy));
+  frame.classList.remove('paper');
+  frame.contentWindow?.dispatchEvent(new Event('afterprint'));
+};
+
+addEventListener('beforeprint', copyForPrint);
+for (const action of ['pin', 'reset', 'confirm', 'undo']) onClick(action, () => send({ action }));
+onClick('resume', () => send({ action: 'resume', name: /** @type {HTMLSelectElement} */ (byId('sessions')).value }));
+onClick('decline', () => {
+  isOfferDeclined = true;
+  render();
 });
+onClick('download', panel => download('live/scenario', panel.fileName, `To reproduce: ${panel.command}`));
+onClick('save-report', panel => download('live/report', panel.fileName.replace(/yaml$/, 'html'), ''));
 onClick('flags', async panel => {
   const isCopied = await navigator.clipboard.writeText(panel.flags).then(() => true, () => false);
   write(byId('dialog-title'), isCopied ? `Copied the flags of ${panel.flagsOf}` : `Copy the flags of ${panel.flagsOf}`);

@@ -118,7 +118,7 @@ public sealed class OverrideLayerTests
         }
     }
 
-    [TestCase("faults.slow-link.extra", "faults: [{ slow-link: { extra: 90ms }, during: 0s.. }]")]
+    [TestCase("delay", "faults: [{ slow-link: { extra: 90ms }, during: 0s.. }]")]
     [TestCase("network.extra-rtt.us-east-1", "network: { extra-rtt: { us-east-1: 90ms } }")]
     [TestCase("c@processing.persist", "conditions: [{ name: c, persist: 90ms }]")]
     [TestCase("cruise-ctl-min-view-duration", "sets: [{ name: a }, { name: b, cruise-ctl-min-view-duration: 90ms }]")]

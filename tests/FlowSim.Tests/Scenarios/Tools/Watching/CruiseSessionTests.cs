@@ -33,7 +33,7 @@ public sealed class CruiseSessionTests
         Assert.That(cards.Skip(1).Select(card => Number((string)card!["value"]!)), Is.EqualTo((double[])
         [
             Value("wait-to-finality-p50", "calm"), Value("wait-to-finality-p99", "calm"),
-            Value("recovery-time", "outage"),
+            Value("recovery-length", "outage"),
         ]).Within(0.5).Percent);
         Assert.That(Number(((string)cards[3]!["note"]!).Split("overshoot ")[1]),
             Is.EqualTo(Value("overshoot", "outage")).Within(0.051));

@@ -108,7 +108,7 @@ public sealed class LiveSessionTests
         Assert.That(Values(session), Does.StartWith("1.5|0.6|3|600ms|125ms|710ms|3000ms|1|"));
         Assert.That(Valid(session).Scenario.Faults, Has.Count.EqualTo(1));
         Assert.That(Valid(session).Scenario.Question,
-            Is.EqualTo("Changed scenario. Nodes offline: 1 (the file has 2)"));
+            Is.EqualTo("Does it run: yes # or no? (Changed: Nodes offline 1 instead of 2.)"));
         session.Set("offline", "2");
         Assert.That(Valid(session).Scenario.Question, Is.EqualTo("Does it run: yes # or no?"));
         session.Set("offline", "0");
@@ -233,7 +233,7 @@ public sealed class LiveSessionTests
             Is.EqualTo(screens.Select(screen => (screen.Seeds, 4 * screen.Seeds))), "seeds are whole");
         session.Pin();
         LiveScreen pinned = Show(session, records, tiny).Single();
-        Assert.That((records.Simulated, session.State.Tried), Is.EqualTo((18, 2)));
+        Assert.That((records.Simulated, session.State.Tried.Count), Is.EqualTo((18, 2)));
         FileResult expected = Simulate.Yaml(Valid(session).Text);
         Assert.That(ResultJson.Of(expected with { Scenarios = [pinned.Result] }), Is.EqualTo(ResultJson.Of(expected)));
     }
@@ -260,7 +260,7 @@ public sealed class LiveSessionTests
         LiveState stale = session.State;
         session.Set("KI", "0.1");
         session.Show(stale.Generation, new LiveProgress(1, 0), screen);
-        Assert.That((session.State.IsCurrent, session.State.Tried), Is.EqualTo((false, 0)));
+        Assert.That((session.State.IsCurrent, session.State.Tried.Count), Is.EqualTo((false, 0)));
 
         session.Load(() => ScenarioFile.Of("s.yaml", With("").Replace("60, target-duration: 48s",
             "1000000, target-view-time: 800ms")), All);
@@ -275,7 +275,7 @@ public sealed class LiveSessionTests
     {
         using LiveSession session = Open(With("").Replace("1..3", "[5, 1001, 2003]"));
         List<ulong> used = [.. Valid(session).Scenario.Seeds];
-        foreach (string gain in (string[])["0.1", "0.2", "0.2"])
+        foreach (string gain in (string[])["0.1", "0.2", "0.3"])
         {
             session.Set("KI", gain);
             Assert.That(Valid(session).Scenario.Seeds, Is.EqualTo(used[..3]));
@@ -340,16 +340,19 @@ public sealed class LiveSessionTests
         return JsonNode.Parse(json)!["overview"]!["numbers"]!.AsArray();
     }
 
-    private static string With(string keys) =>
+    internal static string With(string keys) =>
         Head + string.Concat(keys.Split('|').Where(key => key.Length > 0).Select(key => $"    {key}\n"));
 
     internal static LiveSession Open(string text)
     {
         LiveSession session = new();
-        session.Load(() => ScenarioFile.Of("s.yaml", text), All);
+        Reload(session, text);
         Valid(session);
         return session;
     }
+
+    internal static void Reload(LiveSession session, string text) =>
+        session.Load(() => ScenarioFile.Of("s.yaml", text), All);
 
     internal static LiveDraft Valid(LiveSession session)
     {

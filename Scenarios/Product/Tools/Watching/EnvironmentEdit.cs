@@ -1,0 +1,60 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Watching;
+
+/// <summary>Gives an input of the environment one value in a scenario and in all its sets.</summary>
+internal static class EnvironmentEdit
+{
+    /// <param name="value">Null removes the input.</param>
+    /// <exception cref="ScenarioException">A set cannot take the value; the message names it.</exception>
+    public static YamlMapping Put(YamlMapping scenario, InputPath input, YamlNode? value)
+    {
+        if (input.Entry is { } entry) return PutInEntry(scenario, entry, value ?? Yaml.Word(""));
+        YamlMapping edited = input.Put(scenario, value);
+        YamlMapping shared = new Values(edited).Only([input.Root]);
+        return ChangeEach(edited, "sets", set =>
+        {
+            if (input.WrittenIn(set) is not null)
+                set = set.With(input.Root.Key, Prune(input.Put(set, null).Find(input.Root.Key)!));
+            // A set may replace a whole section, as a constant replaces a distribution.
+            if (TextIn(Overrides.Merged(shared, new Values(set).Only([input.Root]))) == TextIn(shared)) return set;
+            throw new ScenarioException($"set '{NameOf(set)}' replaces the section that has this value");
+        });
+
+        string? TextIn(YamlMapping keys) => input.ValueIn(keys) is { } effective ? FlowText.Inner(effective) : null;
+    }
+
+    /// <summary>Changes each entry of a list of sets or model variants.</summary>
+    public static YamlMapping ChangeEach(YamlMapping keys, string list, Func<YamlMapping, YamlMapping> change) =>
+        keys.With(list, LiveControl.Entries(keys.Find(list))
+            .Select(item => item is YamlMapping layer ? change(layer) : item));
+
+    public static string NameOf(YamlMapping layer) => FlowText.Inner(layer.Find("name")!);
+
+    /// <summary>As in a sweep, the path leads into a set's own list if it has one.</summary>
+    private static YamlMapping PutInEntry(YamlMapping scenario, EntryKey entry, YamlNode value)
+    {
+        bool isShared = entry.EntryIn(scenario) is not null;
+        YamlMapping edited = ChangeEach(scenario, "sets", set =>
+        {
+            bool inherits = isShared && entry.List.WrittenIn(set) is not { IsNull: false };
+            YamlMapping owner = inherits ? scenario : set;
+            int?[] PlacesOf(EntryKey key) => key.PlacesIn(owner, set.At, $"set '{NameOf(set)}'");
+            int?[] places = PlacesOf(entry);
+            YamlMapping rest = ListEdits.In(set).Select(edit => edit.Key)
+                .Where(key => key.HasKeysOf(entry) && PlacesOf(key).SequenceEqual(places))
+                .Aggregate(set, (keys, key) => keys.With(key.Path, null));
+            return inherits ? rest : entry.Put(rest, value, places);
+        });
+        return isShared ? entry.Put(edited, value, entry.PlacesIn(edited, edited.At, "the scenario")) : edited;
+    }
+
+    /// <summary>A section without its empty sections; null if nothing is left.</summary>
+    private static YamlNode? Prune(YamlNode node)
+    {
+        if (node is not YamlMapping section) return node;
+        section = section.Entries.Aggregate(section, (keys, entry) => keys.With(entry.Key.Text, Prune(entry.Value)));
+        return section.Entries is [] ? null : section;
+    }
+}

@@ -1,0 +1,96 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using static FlowSim.Scenarios.Watching.EnvironmentEdit;
+
+namespace FlowSim.Scenarios.Watching;
+
+/// <summary>A fault that lasts the whole run, and that a control adds, changes or removes in all sets.</summary>
+/// <param name="Kind">Its key in an entry of <c>faults</c>.</param>
+/// <param name="Matches">Whether the control can express such a fault, given with the value of that key.</param>
+internal sealed record LastingFault(string Kind, Func<WrittenFault, YamlMapping, bool> Matches)
+{
+    private const string Faults = "faults";
+
+    /// <summary>Random consensus nodes are offline.</summary>
+    public static readonly LastingFault Offline = new("crash", (fault, _) => fault is WrittenFault.AtNodes
+    {
+        Who: { Role: Role.Consensus, IsDrawn: true, Names: null, Region: null, Operator: null, Except.Count: 0 },
+    });
+
+    /// <summary>All links have an added latency.</summary>
+    public static readonly LastingFault Delay = new("slow-link", (fault, value) =>
+        fault is WrittenFault.Link { From: null, To: null } && value.Entries is [{ Key.Text: "extra" }]);
+
+    /// <summary>Its entry in a scenario's or set's own list; null for none.</summary>
+    public YamlMapping? EntryIn(YamlMapping layer) => ListOf(layer).FirstOrDefault(entry =>
+        entry.Find(Kind) is YamlMapping value && FaultFormat.Shape.Read(entry) is var fault
+        && (fault.During.From, fault.During.Until) == (SimTime.Zero, SimTime.Never) && Matches(fault, value));
+
+    /// <summary>Whether a path leads to its entry in a layer's own list.</summary>
+    public bool IsAt(EntryKey key, YamlMapping layer) =>
+        EntryIn(layer) is { } entry && ReferenceEquals(entry, key.EntryIn(layer));
+
+    /// <summary>Whether a set has its own value.</summary>
+    public bool IsOverriddenBy(YamlMapping set, YamlMapping scenario) => HasList(set)
+        ? FlowText.Inner(Yaml.List(EntryIn(set))) != FlowText.Inner(Yaml.List(EntryIn(scenario)))
+        : ListEdits.In(set).Any(edit => IsAt(edit.Key, scenario));
+
+    /// <summary>Whether the sets count it differently among the faults of its kind, and so draw other nodes for it.
+    /// </summary>
+    public bool IsDrawnDifferently(YamlMapping scenario) => LiveControl.Entries(scenario.Find("sets"))
+        .OfType<YamlMapping>().Where(HasList).Append(scenario)
+        .Select(layer => ListOf(layer).TakeWhile(entry => !ReferenceEquals(entry, EntryIn(layer)))
+            .Count(entry => entry.Find(Kind) is not null)).Distinct().Count() > 1;
+
+    /// <summary>Writes it into the scenario's list and the sets' own. Paths keep leading to their faults.</summary>
+    /// <param name="value">The value of <see cref="Kind"/>; null removes the fault.</param>
+    /// <exception cref="ScenarioException">A set or variant depends on the fault as it is.</exception>
+    public YamlMapping Put(YamlMapping scenario, YamlMapping? value)
+    {
+        YamlMapping edited = PutInList(scenario, value);
+        YamlMapping InVariant(YamlMapping variant) => Readdress(variant, scenario, edited, isSet: false);
+        YamlMapping all = ChangeEach(edited, "sets", set => HasList(set) && PutInList(set, value) is var own
+            ? Readdress(own, set, own, isSet: true)
+            : Readdress(set, scenario, edited, isSet: true));
+        all = ChangeEach(all, "assumed", assumption => ChangeEach(assumption, "instead", InVariant));
+        return ChangeEach(all, "conditions", InVariant).With(Faults, ListOf(edited));
+    }
+
+    private static bool HasList(YamlMapping set) => set.Find(Faults) is { IsNull: false };
+
+    private static List<YamlMapping> ListOf(YamlMapping layer) =>
+        [.. LiveControl.Entries(layer.Find(Faults)).OfType<YamlMapping>()];
+
+    /// <remarks>The entry keeps its place, which seeds its choice of nodes, so a larger count selects a superset.
+    /// </remarks>
+    private YamlMapping PutInList(YamlMapping layer, YamlMapping? value)
+    {
+        List<YamlMapping> faults = ListOf(layer);
+        int place = faults.FindIndex(entry => ReferenceEquals(entry, EntryIn(layer)));
+        if (place >= 0 && value is null) faults.RemoveAt(place);
+        else if (place >= 0) faults[place] = faults[place].With(Kind, value);
+        else if (value is not null) faults.Add(Yaml.Mapping((Kind, value), ("during", "0s..")));
+        return layer.With(Faults, Yaml.List(faults));
+    }
+
+    /// <summary>Rewrites a layer's paths into a list, as an entry more or less changes how they count.</summary>
+    private YamlMapping Readdress(YamlMapping layer, YamlMapping before, YamlMapping after, bool isSet)
+    {
+        (EntryKey Key, YamlNode Value)[] edits =
+            [.. ListEdits.In(layer).Where(edit => edit.Key.Root == OverrideLayer.Faults)];
+        YamlMapping keys = edits.Aggregate(layer, (rest, edit) => rest.With(edit.Key.Path, null));
+        foreach ((EntryKey key, YamlNode value) in edits)
+        {
+            bool isThis = IsAt(key, before);
+            // The control replaces a set's value.
+            if (isThis && isSet && (key.IsSize || key.Leaf.Key is "extra")) continue;
+            if (isThis && (isSet || EntryIn(after) is null))
+                throw new ScenarioException($"'{NameOf(layer)}' changes this fault with '{key.Path}'");
+            YamlMapping? entry = isThis ? EntryIn(after) : key.EntryIn(before);
+            EntryKey moved = key.EachIn(after).FirstOrDefault(each => ReferenceEquals(each.EntryIn(after), entry), key);
+            keys = keys.With(moved.Path, value);
+        }
+
+        return keys;
+    }
+}

@@ -1,0 +1,88 @@
+using System.Threading;
+
+namespace FlowSim.Scenarios.Watching;
+
+/// <summary>A control value that failed validation.</summary>
+/// <param name="Control">The control that caused the error; null if unknown.</param>
+/// <param name="Message">The error message, without its position in the generated YAML.</param>
+internal sealed record ControlError(LiveControl? Control, string Message);
+
+/// <summary>An immutable snapshot of the live page's state.</summary>
+internal sealed record LiveState
+{
+    /// <summary>Incremented on every update.</summary>
+    public long Revision { get; init; }
+
+    /// <summary>Incremented on every change to the controls or the file.</summary>
+    public long Generation { get; init; }
+
+    /// <summary>Cancelled when the next generation begins.</summary>
+    public CancellationToken Outdated { get; init; }
+
+    /// <summary>Whether the latest edit is still being parsed and planned.</summary>
+    public bool IsPlanning { get; init; } = true;
+
+    /// <summary>The scenarios of the last valid version of the file.</summary>
+    public IReadOnlyList<LiveScenario> Scenarios { get; init; } = [];
+
+    public LiveScenario? Scenario { get; init; }
+
+    public LiveEdits Edits { get; init; } = new();
+
+    /// <summary>The last valid draft.</summary>
+    public LiveDraft? Draft { get; init; }
+
+    public ControlError? Error { get; init; }
+
+    /// <summary>The errors of the user's file; null if it is valid.</summary>
+    public string? FileError { get; init; }
+
+    /// <summary>The error that stopped the current runs; null if there was none.</summary>
+    public string? RunError { get; init; }
+
+    public LiveProgress Progress { get; init; } = new(0, 0);
+
+    /// <summary>The latest result, which may be of an earlier generation.</summary>
+    public LiveScreen? Screen { get; init; }
+
+    public long ScreenGeneration { get; init; }
+
+    /// <summary>The revision in which <see cref="Screen"/> was last set.</summary>
+    public long ScreenRevision { get; init; }
+
+    /// <summary>What edits of the file did to the page's edits since the last action on the page.</summary>
+    public IReadOnlyList<string> Notices { get; init; } = [];
+
+    /// <summary>The sessions that can be resumed, newest first.</summary>
+    public IReadOnlyList<SavedSession> Offers { get; init; } = [];
+
+    /// <summary>The session's file; null until there is something to save.</summary>
+    public string? SavedAs { get; init; }
+
+    /// <summary>Why the last change was not saved; null if it was.</summary>
+    public string? SaveError { get; init; }
+
+    /// <summary>A warning from the whole file's report, such as halts in other scenarios; null if none.</summary>
+    public string? Elsewhere { get; init; }
+
+    /// <summary>Whether all work, including background reports, has finished.</summary>
+    public bool IsIdle { get; init; }
+
+    /// <summary>Whether the draft reflects the current controls and file without errors.</summary>
+    public bool IsValid => this is { IsPlanning: false, Draft: not null, Error: null, FileError: null };
+
+    public bool IsCurrent => IsValid && Screen is not null && ScreenGeneration == Generation;
+
+    /// <summary><see cref="LiveEdits.Tried"/> with the present candidate, once it has a result.</summary>
+    public IReadOnlyList<string> Tried
+    {
+        get
+        {
+            if (!IsCurrent) return Edits.Tried;
+            LiveControl[] chosen = [.. Scenario!.Controls.Where(control => control.IsOfSet
+                || (Scenario.IsStudy && !control.IsOfEnvironment && control != EnvironmentControls.Seeds))];
+            if (!chosen.Any(Draft!.IsChanged)) return Edits.Tried;
+            return [.. Edits.Tried.Union([LiveDraft.Hash(chosen.Select(control => control.Read(Draft.Now)))])];
+        }
+    }
+}

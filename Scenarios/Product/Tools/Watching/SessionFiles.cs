@@ -1,0 +1,137 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Records;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Watching;
+
+/// <summary>A session that an earlier or another <c>watch</c> saved.</summary>
+/// <param name="Shown">The scenario that was on the page.</param>
+/// <param name="Edits">By scenario.</param>
+internal sealed record SavedSession(
+    string Path, DateTime Time, string Shown, OrderedDictionary<string, LiveEdits> Edits)
+{
+    public string Name => System.IO.Path.GetFileName(Path);
+
+    public string Summary => Invariant($"{Time:yyyy-MM-dd HH:mm}: ") + string.Join(", ",
+        Edits.Values.SelectMany(edits => edits.Pins.Select(pin => $"pin {pin.Name}")
+            .Concat(edits.Values.Select(value => value.ToString()))
+            .Concat(edits.Confirmations.Select(confirmation => $"confirmed on {confirmation.Seeds}"))));
+}
+
+/// <summary>Saves a session as a scenario file, with its edits under a key that other commands ignore.</summary>
+/// <remarks>Each process writes a file of its own, directly in the results folder, where no command removes or moves
+/// one. It replaces only what it last wrote itself.</remarks>
+/// <param name="results">The results folder.</param>
+/// <param name="watched">The user's file.</param>
+internal sealed class SessionFiles(string results, string watched)
+{
+    public const string Format = "flowsim-session/1";
+
+    private const string Key = YamlText.SharedPrefix + "session";
+
+    private readonly string prefix = $"{Path.GetFileNameWithoutExtension(watched)}-session-";
+    private byte[] saved = [];
+
+    /// <summary>This session's file; null until there is something to save.</summary>
+    public string? Own { get; private set; }
+
+    private string Owner => Path.GetRelativePath(results, watched).Replace('\\', '/');
+
+    /// <summary>The saved sessions of the watched file that have any work, newest first.</summary>
+    public SavedSession[] Find() => !Directory.Exists(results) ? [] :
+    [
+        .. Directory.EnumerateFiles(results, "*-session-*.yaml")
+            .Where(path => Regex.IsMatch(Path.GetFileName(path), $@"^{Regex.Escape(prefix)}\d+\.yaml\z"))
+            .Select(Read).OfType<SavedSession>().Where(session => session.Edits.Values.Any(edits => edits.HasWork))
+            .OrderByDescending(session => session.Time),
+    ];
+
+    /// <exception cref="IOException">The disk failed or is full; the last saved state is kept.</exception>
+    public void Save(LiveDraft draft, OrderedDictionary<string, LiveEdits> all)
+    {
+        if (Own is null && !all.Values.Any(edits => edits.HasWork)) return;
+        YamlMapping scenario =
+            LoneScenario.Moved(draft.Now.Final, draft.File.Files.Pack(), watched, Path.Combine(results, prefix));
+        YamlMapping session = Yaml.Mapping(("format", Format), ("file", Yaml.Quoted(Owner)),
+            ("shown", draft.Scenario.Name), ("edits", all.Select(pair => Write(pair.Key, pair.Value))));
+        byte[] bytes = Encoding.UTF8.GetBytes(
+            $"# Written by flowsim watch, which can resume this session ({Format}). 'flowsim run' repeats it.\n"
+            + BlockText.Of(Yaml.Mapping(
+                ("format", draft.Scenario.Format), ("scenarios", Yaml.List(scenario)), (Key, session))));
+        // A file that somebody edited or moved is theirs now.
+        if (!File.Exists(Own) || !File.ReadAllBytes(Own).SequenceEqual(saved)) Own = Create(bytes);
+        else if (!bytes.SequenceEqual(saved)) NewFile.Replace(Own, stream => stream.Write(bytes));
+        saved = bytes;
+    }
+
+    private string Create(byte[] bytes)
+    {
+        Directory.CreateDirectory(results);
+        return Enumerable.Range(1, int.MaxValue)
+            .Select(number => Path.Combine(results, Invariant($"{prefix}{number}.yaml")))
+            .First(path => !Path.Exists(path) && NewFile.TryCreate(path, bytes));
+    }
+
+    private static YamlMapping Write(string scenario, LiveEdits edits) => Yaml.Mapping(("scenario", scenario),
+        ("values", edits.Values.Select(value => Yaml.Mapping(("control", value.Control.Id),
+            ("anchor", value.Control.Anchor), ("label", value.Control.Label), ("of-set", value.Control.IsOfSet),
+            ("value", Yaml.Quoted(value.Text))))),
+        ("from", edits.From), ("from-keys", edits.FromKeys), ("candidate", edits.Candidate?.Written),
+        ("pins", edits.Pins.Select(pin => pin.Written)),
+        ("confirmations", edits.Confirmations.Select(confirmation =>
+            Yaml.Mapping(("seeds", confirmation.Seeds), ("inputs", confirmation.Inputs)))),
+        ("tried", edits.Tried));
+
+    /// <summary>Null for another file's session, a newer format, or a damaged file.</summary>
+    private SavedSession? Read(string path)
+    {
+        try
+        {
+            YamlNode session = Get(YamlText.ParseWhole(InputFile.Of(path, File.ReadAllBytes(path))), Key);
+            if (TextOf(session, "format") != Format || !FileNames.Comparer.Equals(TextOf(session, "file"), Owner))
+                return null;
+            OrderedDictionary<string, LiveEdits> all = [];
+            foreach (YamlNode edits in Get(session, "edits").Each) all[TextOf(edits, "scenario")] = ReadEdits(edits);
+            return new SavedSession(path, File.GetLastWriteTime(path), TextOf(session, "shown"), all);
+        }
+        catch (Exception failed) when (failed is ScenarioException or IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
+
+    private static LiveEdits ReadEdits(YamlNode keys) => new()
+    {
+        Values = [.. LiveControl.Entries(Find(keys, "values")).Select(ReadValue)],
+        From = (Find(keys, "from") as YamlScalar)?.Text,
+        FromKeys = (Find(keys, "from-keys") as YamlScalar)?.Text,
+        Candidate = Find(keys, "candidate") is { } candidate ? ReadSet(candidate) : null,
+        Pins = [.. LiveControl.Entries(Find(keys, "pins")).Select(ReadSet)],
+        Confirmations =
+        [
+            .. from confirmation in LiveControl.Entries(Find(keys, "confirmations"))
+               let seeds = SeedsFormat.Shape.Read(Get(confirmation, "seeds"))
+               select new SeedConfirmation(seeds[0], seeds.Count, TextOf(confirmation, "inputs")),
+        ],
+        Tried = [.. LiveControl.Entries(Find(keys, "tried")).Select(FlowText.Inner)],
+    };
+
+    /// <remarks>Its control only names the real one, which <see cref="EditAdoption"/> finds.</remarks>
+    private static ControlValue ReadValue(YamlNode value) => new(
+        new LiveControl(TextOf(value, "control"), TextOf(value, "label"), _ => "", (keys, _) => keys)
+        {
+            Anchor = TextOf(value, "anchor"),
+            IsOfSet = Find(value, "of-set") is not null,
+        }, TextOf(value, "value"));
+
+    private static NamedSet ReadSet(YamlNode set) => new(TextOf(set, "name"), ((YamlMapping)set).With("name", null));
+
+    private static YamlNode? Find(YamlNode keys, string key) => (keys as YamlMapping)?.Find(key);
+
+    private static YamlNode Get(YamlNode keys, string key) => Find(keys, key) ?? throw keys.At.Error($"no '{key}'");
+
+    private static string TextOf(YamlNode keys, string key) => FlowText.Inner(Get(keys, key));
+}

@@ -1,0 +1,170 @@
+using System.Text.Json.Nodes;
+using static FlowSim.Tests.Scenarios.LiveSessionTests;
+
+namespace FlowSim.Tests.Scenarios;
+
+/// <summary>The work of a session survives edits of the file, other commands and other sessions.</summary>
+public sealed class SavedSessionTests
+{
+    private static readonly string Text = With("sets: [ { name: a }, { name: b, KP: 1 } ]");
+
+    [TestCase("format: 2", "# a comment\nformat: 2", "")]
+    [TestCase("name: b", "name: c", "base b is now called c")]
+    [TestCase("name: tiny", "name: other", "tiny is now called other")]
+    public void Pins_the_base_and_a_confirmation_survive_an_edit_of_other_things(string old, string now, string notice)
+    {
+        using LiveSession session = Open(Text);
+        Work(session);
+        string[] before = Runs(session);
+        Reload(session, Text.Replace(old, now));
+        Assert.That(Runs(session), Is.EqualTo(before));
+        Assert.That(Notices(session), notice is "" ? Is.Empty : Does.Contain(notice));
+    }
+
+    [Test]
+    public void A_confirmation_of_other_inputs_is_named_and_returns_with_them()
+    {
+        using LiveSession session = Open(Text);
+        Work(session);
+        string[] before = Runs(session);
+        Reload(session, Text + "    decides: [finality-p99]\n");
+        Assert.That(Valid(session).Scenario.Seeds[0], Is.EqualTo(1));
+        Assert.That(Notices(session), Does.Contain("1001..1003"));
+        Reload(session, Text);
+        Assert.That(Runs(session), Is.EqualTo(before));
+    }
+
+    [Test]
+    public void A_candidate_without_its_base_becomes_a_pin()
+    {
+        using LiveSession session = Open(Text);
+        Work(session);
+        Reload(session, With("sets: [ { name: a } ]"));
+        Assert.That(Valid(session).Scenario.Sets[^1].Parameters.CruiseControl, Has.Property("Kp").EqualTo(1)
+            .And.Property("Kd").EqualTo(2));
+        Assert.That(Notices(session), Does.Contain("base b is gone"));
+    }
+
+    [Test]
+    public void An_invalid_pin_is_named_and_returns_when_the_file_is_mended()
+    {
+        using LiveSession session = Open(Text);
+        session.Set("cruise-ctl-min-view-duration", "500ms");
+        session.Pin();
+        session.StartAt("a");
+        Work(session);
+        string[] before = Runs(session);
+        Reload(session, Text + "    parameters: { cruise-ctl-max-view-duration: 400ms }\n");
+        Assert.That(Valid(session).Scenario.Sets, Has.Count.EqualTo(4));
+        Assert.That(Notices(session), Does.Contain($"The pin {session.State.Edits.Pins[0].Name} is left out"));
+        Reload(session, Text);
+        Assert.That(Runs(session), Is.EqualTo(before));
+    }
+
+    [Test]
+    public void What_is_discarded_can_be_restored([Values("start", "unpin", "reset")] string action)
+    {
+        using LiveSession session = Open(Text);
+        Work(session);
+        string[] before = Runs(session);
+        if (action is "start") session.StartAt("a");
+        else if (action is "unpin") session.Unpin(session.State.Edits.Pins[0].Name);
+        else session.Reset();
+        Assert.That(Runs(session), Is.Not.EqualTo(before));
+        session.Undo();
+        Assert.That(Runs(session), Is.EqualTo(before));
+        Assert.That(session.Undo, Throws.TypeOf<ScenarioException>());
+    }
+
+    [Test]
+    public void Neither_run_nor_another_session_touches_a_saved_one()
+    {
+        using Tiny tiny = new(Text);
+        using LiveSession first = Start(tiny), beside = Start(tiny);
+        Assert.That(Directory.Exists(tiny.Results), Is.False, "there is nothing to save yet");
+        Work(first);
+        (string path, string saved) = (first.State.SavedAs!, File.ReadAllText(first.State.SavedAs!));
+        beside.Set("KP", "3");
+        using LiveSession unresumed = Start(tiny), resumed = Start(tiny);
+        unresumed.Set("KP", "4");
+        resumed.Resume(Path.GetFileName(path));
+        Assert.That(Runs(resumed), Is.EqualTo(Runs(first)));
+        resumed.Confirm();
+        Assert.That(Valid(resumed).Scenario.Seeds[0], Is.EqualTo(2001), "the first session used 1001");
+
+        // These remove the reports of a former scenario, and move those of a namesake.
+        tiny.Run("--seeds", "1");
+        File.WriteAllText(tiny.Scenario, Text.Replace("name: tiny", "name: other"));
+        tiny.Run("--seeds", "1");
+        using Tiny namesake = new(Text);
+        CommandLine.Run(["run", namesake.Scenario, "--out", tiny.Results, "--workers", "1", "--seeds", "1"],
+            TextWriter.Null, TextWriter.Null);
+        Assert.That(File.ReadAllText(path), Is.EqualTo(saved));
+        Assert.That(new SessionFiles(tiny.Results, namesake.Scenario).Find(), Is.Empty);
+
+        using LiveSession last = Start(tiny);
+        Assert.That(last.State.Offers, Has.Count.EqualTo(4));
+        last.Resume(Path.GetFileName(path));
+        Assert.That(Runs(last), Is.EqualTo(Runs(first)));
+    }
+
+    [Test]
+    public void A_file_that_was_edited_or_has_a_newer_format_is_neither_offered_nor_replaced()
+    {
+        using Tiny tiny = new(Text);
+        using LiveSession session = Start(tiny);
+        session.Set("KP", "3");
+        string path = session.State.SavedAs!;
+        string newer = File.ReadAllText(path).Replace(SessionFiles.Format, "flowsim-session/2");
+        File.WriteAllText(path, newer);
+        session.Set("KP", "4");
+        Assert.That(File.ReadAllText(path), Is.EqualTo(newer));
+        Assert.That(new SessionFiles(tiny.Results, tiny.Scenario).Find().Single().Path,
+            Is.EqualTo(session.State.SavedAs));
+    }
+
+    [Test]
+    public void The_saved_file_finds_the_tables_of_the_original()
+    {
+        using Tiny tiny = new(Text.Replace("*few", "nodes.csv"));
+        File.WriteAllText(tiny.PathOf("nodes.csv"), "id,role,weight,region\n"
+            + string.Concat("abcd".Select(name => $"{name},consensus,100,us-east-1\n")));
+        using LiveSession session = Start(tiny);
+        Work(session);
+        Assert.That(Plan.Of(ScenarioFile.Load(session.State.SavedAs!)).Select(run => run.Id),
+            Is.EqualTo(Runs(session)));
+    }
+
+    [Test]
+    public void A_failed_save_is_told()
+    {
+        using Tiny tiny = new(Text);
+        File.WriteAllText(tiny.Results, "a file in the folder's place");
+        using LiveSession session = Start(tiny);
+        session.Set("KP", "3");
+        Assert.That((session.State.IsValid, Notices(session).Contains("not saved")), Is.EqualTo((true, true)));
+    }
+
+    /// <summary>Leaves a pin, a candidate that is based on the second set, and a confirmation.</summary>
+    private static void Work(LiveSession session)
+    {
+        session.Set("KI", "0.1");
+        session.Pin();
+        session.StartAt("b");
+        session.Set("KD", "2");
+        session.Set("delay", "10ms");
+        session.Confirm();
+    }
+
+    private static LiveSession Start(Tiny tiny)
+    {
+        LiveSession session = new(new SessionFiles(tiny.Results, tiny.Scenario));
+        session.Load(() => ScenarioFile.Load(tiny.Scenario), new Selection(null, null, null));
+        return session;
+    }
+
+    private static string[] Runs(LiveSession session) => [.. Valid(session).Plan.Select(run => run.Id)];
+
+    private static string Notices(LiveSession session) =>
+        string.Join('\n', JsonNode.Parse(LiveJson.Of(session.State, 0))!["notices"]!.AsArray());
+}
