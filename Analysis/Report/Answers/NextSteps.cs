@@ -40,7 +40,7 @@ internal static class NextSteps
         {
             yield return ToDecide(open.Told, open.Seeds);
         }
-        else if (result is { IsOfSets: true, IsStudy: false, Decision.Gains: [var gain, ..] }
+        else if (result is { IsOfSets: true, Arms: [], Decision.Gains: [var gain, ..] }
             && gain is { IsOfMostRuns: true, IsMeanUnknown: false }
             && !NoVerdict.IsOnlyBound(result, result.Decision, gain.Set))
         {

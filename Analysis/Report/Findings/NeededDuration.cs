@@ -19,7 +19,7 @@ internal static class NeededDuration
             .Append(ShortTailText.NeededSeconds(result)).Max();
         double?[] needs =
         [
-            planned, periods * (result.Arms is [] ? 1 : result.TimeCompression?.Factor ?? 1),
+            planned, periods * (result.IsStudy ? result.TimeCompression?.Factor ?? 1 : 1),
             result.Problems.Max(problem => problem.NeededSeconds),
         ];
         // A curve's need follows from the findings, which may quote this duration.
@@ -39,7 +39,7 @@ internal static class NeededDuration
     {
         if (result.Divergence is not { Window: { LastHeight: null, Until: var end } } divergence) return null;
         if (divergence.Arms.All(arm => arm.EndedEarlyAt is null)) return null;
-        return end.TotalSeconds / (result.Arms is [] ? divergence.Compression?.Factor ?? 1 : 1);
+        return end.TotalSeconds / (result.IsStudy ? 1 : divergence.Compression?.Factor ?? 1);
     }
 
     private static IEnumerable<SamplePeriods> Unfinished(ScenarioResult result) =>

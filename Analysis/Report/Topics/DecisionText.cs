@@ -129,7 +129,7 @@ internal static class DecisionText
             && result.Problems.All(problem => problem.Kind != ProblemKind.VerdictReversed)
             ? [$"No verdict was reversed with {Capped(tested, "or")}."]
         : result is { Assumptions.Count: > 0, Challenges.Count: 0, Decision.Outcome: DecisionOutcome.Winner }
-            ? [(result.Arms.Count > 0 ? "'flowsim sensitivity' varies the study's inputs and"
+            ? [(result.IsStudy ? "'flowsim sensitivity' varies the study's inputs and"
                 : "'flowsim robustness' varies") + $" the {Count(result.Assumptions.Count, "model assumption")} "
                 + "behind this."]
         : [];

@@ -72,7 +72,7 @@ internal static class DivergenceEvaluation
     }
 
     private static string SweptCellOf(PlannedRun run) =>
-        run.Scenario.Arms.FirstOrDefault(arm => arm.Set == run.Set.Name) is { } own
+        run.Scenario.ToldArms.FirstOrDefault(arm => arm.Set == run.Set.Name) is { } own
             ? string.Join('+', own.Factors.Select(level => level.Text))
             : SweepFormat.NameOf(run.Set.Swept);
 

@@ -43,12 +43,12 @@ internal static class Evaluation
         ScenarioResult result = SetEvaluation.AddedTo(common.Result, judged, [.. named, .. added]);
         result = result with
         {
-            HasStudyDefaults = runs.IsStudy && runs.Scenario.Criteria.Written.Count + runs.Scenario.Limits.Count == 0,
+            HasStudyDefaults = runs.Scenario.HasStudyDefaults,
             Problems = [.. result.Problems, .. reversals, .. runs.IsStudy ? [] : SetEvaluation.Overloads(judged)],
         };
-        if (runs.IsStudy)
+        if (runs.Scenario.ToldArms is not [])
             result = SetEvaluation.WithArms(result, judged,
-                [.. runs.Scenario.Arms.Select(arm => arm with { IsInFlowGo = IsInFlowGo(arm.Set) })]);
+                [.. runs.Scenario.ToldArms.Select(arm => arm with { IsInFlowGo = IsInFlowGo(arm.Set) })]);
         else if (result.Subject.IsOfUpgrade())
             result = result with
             {

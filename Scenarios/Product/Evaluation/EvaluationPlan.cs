@@ -23,7 +23,7 @@ internal sealed record EvaluationPlan
     public EvaluationPlan(Scenario scenario, Func<IEnumerable<PlannedRun>> planned)
     {
         Scenario = scenario;
-        HasWindowMetrics = scenario.Arms.Count > 0 || scenario.NamedMetrics.Any(metric => metric.IsOfWindow)
+        HasWindowMetrics = scenario.ToldArms.Count > 0 || scenario.NamedMetrics.Any(metric => metric.IsOfWindow)
             || scenario.Upgrade?.CountsCriticalChunks == true || scenario.MeasuresLiveness;
         Lazy<PlannedRun[]> runs = new(() => [.. planned()]);
         window = new(() => PlannedWindow.Of(runs.Value));

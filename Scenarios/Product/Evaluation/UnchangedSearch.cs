@@ -29,7 +29,7 @@ internal sealed class UnchangedSearch
                 .Select(there => (there.Scenario.Origin.Parts,
                     SameRuns.Of(there.Completed).ToDictionary(set => set.Set))),
         ];
-        levels = (scenario.Arms.Count > 0 ? scenario.Arms.Select(arm => (arm.Set, arm.Factors.ToArray()))
+        levels = (scenario.ToldArms.Count > 0 ? scenario.ToldArms.Select(arm => (arm.Set, arm.Factors.ToArray()))
             : RunRows.LevelsIn(scenario)).DistinctBy(set => set.Item1)
             .ToDictionary();
     }

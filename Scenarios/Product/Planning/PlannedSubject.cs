@@ -24,7 +24,7 @@ internal sealed class PlannedSubject(Scenario scenario, IReadOnlyList<Scenario> 
     public AnswerSubject Decide()
     {
         if (scenario.Map is not null) return AnswerSubject.Map;
-        if (scenario.Arms.Count > 0) return OfRisks();
+        if (scenario.ToldArms.Count > 0) return OfRisks();
         if (scenario.Grid is not null) return AnswerSubject.Scores;
         if (scenario.Sets.All(set => (set.Upgrade ?? scenario.Upgrade) is null)) return AnswerSubject.Metrics;
         MetricDefinition[] named = [.. scenario.Criteria.Decides.Select(MetricCatalogue.Named),

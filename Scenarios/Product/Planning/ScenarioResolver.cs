@@ -108,6 +108,9 @@ internal sealed class ScenarioResolver(Closure files, int format)
             },
             Map = written.Map is { } map ? new ScenarioMap(map) : null,
             Grid = grid,
+            ExpandedFrom = grid is null && written is { Map: null, Decides: [_, ..] }
+                ? ExpansionFormat.Match(written.ExpandedFrom, sets)
+                : null,
             DivergenceWindow = written.DivergenceWindow,
             ScriptWindow = written.ScriptWindow,
             Seeds = written.Seeds,

@@ -53,9 +53,9 @@ internal static class SimulatedLevels
         return level.Fault is WrittenFault.AtNodes fault ? NodeSelection.ShareOf(fault.Who, scenario.In(cell)) : null;
     }
 
-    private static IEnumerable<(string, FactorLevel)> Written(Scenario scenario) => scenario.Arms is []
+    private static IEnumerable<(string, FactorLevel)> Written(Scenario scenario) => scenario.ToldArms is []
         ? scenario.Sets.SelectMany(SweepFactors.LevelsOf, (set, level) => (set.Name, level))
-        : scenario.Arms.SelectMany(arm => arm.Factors, (arm, level) => (arm.Set, level));
+        : scenario.ToldArms.SelectMany(arm => arm.Factors, (arm, level) => (arm.Set, level));
 
     private static bool HasDistinctLengths(IEnumerable<FactorLevel> levels)
     {

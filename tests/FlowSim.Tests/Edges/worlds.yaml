@@ -646,6 +646,9 @@ scenarios:
     network: { broadcast: gossip, gossip-hop: 2ms }
     pipeline: { clusters: 1, workload: { rate: 1 }, switches: { ledger: service } }
     compressed: { by: 2, downtimes: false, beyond-rule: false }
+    expanded:
+      arms: [ { set: base, strategy: hcu, series: base, levels: { chunks-affected: 1% } } ]
+      default-metrics: [halted]
     upgrade:
       images:
         - { name: old, version: 0.41.0 }

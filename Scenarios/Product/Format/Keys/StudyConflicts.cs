@@ -68,7 +68,7 @@ internal static class StudyConflicts
 
     private const string WithoutStudy = "remove this, or move it to a scenario with 'upgrade-study: {}'";
 
-    private static readonly string[] Derived = ["upgrade", "grid", "state", "compressed"];
+    private static readonly string[] Derived = ["upgrade", "grid", "state", "compressed", "expanded"];
 
     private static readonly string[] OtherQuestions = ["map", "tune"];
 

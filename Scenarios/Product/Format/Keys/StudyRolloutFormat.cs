@@ -33,7 +33,7 @@ internal static class StudyRolloutFormat
     private static readonly Field<long> Never = new("never", Applies.WithWaves, ShareFormat.Share,
         "Probability that a node misses its wave and still runs the old image at activation. Under rolling, 100% "
             + "gives a control that does not upgrade.", "0%")
-    { Alias = "never", Label = "Miss their wave", Stops = "0..4/1% 5..50/5%" };
+    { Alias = "never", Label = "Missed-wave share", Stops = "0..4/1% 5..50/5%" };
 
     private static readonly Field<SimDuration> Staged = new("staged", Applies.Always,
         Scalars.Duration(SimDuration.Zero, Month),

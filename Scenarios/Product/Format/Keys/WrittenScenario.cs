@@ -67,6 +67,9 @@ internal sealed record WrittenScenario(
     /// <summary>The time compression already applied; null for none.</summary>
     internal TimeCompression? Compression { get; init; }
 
+    /// <summary>The study that it is the printed expansion of; null for none.</summary>
+    internal WrittenExpansion? ExpandedFrom { get; init; }
+
     /// <summary>The scenario's source YAML.</summary>
     internal YamlMapping? Source { get; init; }
 

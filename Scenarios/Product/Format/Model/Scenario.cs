@@ -108,6 +108,16 @@ public sealed record Scenario
     /// </summary>
     internal IReadOnlyList<Analysis.Result.StudyArm> Arms { get; init; } = [];
 
+    /// <summary>The study that it is the printed expansion of; null for none, or once its sets are others.</summary>
+    internal WrittenExpansion? ExpandedFrom { get; init; }
+
+    /// <summary>The arms by which its result is told: those of its study, or of the one that it expands.</summary>
+    internal IReadOnlyList<Analysis.Result.StudyArm> ToldArms => ExpandedFrom?.Arms ?? Arms;
+
+    /// <summary>Whether only a study's default metrics rank its sets, so that it asks for no verdict.</summary>
+    internal bool HasStudyDefaults => ToldArms is not [] && Limits is []
+        && Criteria.Written.SequenceEqual(ExpandedFrom?.DefaultMetrics ?? []);
+
     /// <summary>Whether the study's release changes consensus rules but no execution result.</summary>
     internal bool ChangesOnlyRules { get; init; }
 

@@ -47,9 +47,9 @@ internal static class SweepFactors
     /// <inheritdoc cref="ScenarioResult.NameParts"/>
     public static ILookup<string, string> NamePartsIn(Scenario scenario)
     {
-        IEnumerable<(string Name, IReadOnlyList<string> Parts)> sets = scenario.Arms is []
+        IEnumerable<(string Name, IReadOnlyList<string> Parts)> sets = scenario.ToldArms is []
             ? scenario.Sets.Select(set => (set.Name, PartsOf(set)))
-            : scenario.Arms.Select(arm => (arm.Set, arm.NameParts));
+            : scenario.ToldArms.Select(arm => (arm.Set, arm.NameParts));
         return sets.SelectMany(set => set.Parts, (set, part) => (set.Name, part))
             .ToLookup(one => one.Name, one => one.part);
 

@@ -25,7 +25,7 @@ public sealed class DecidingKeysTests
         "scenarios[]/divergence-window/during", "scenarios[]/conditions[]/chance", "scenarios[]/tags",
         "scenarios[]/sets[]/description", "scenarios[]/compressed/real-downtime", "scenarios[]/sweep-each-set",
         "scenarios[]/divergence-window/overtime/during", "scenarios[]/divergence-window/bug-memory",
-        "scenarios[]/divergence-window/pause",
+        "scenarios[]/divergence-window/pause", "scenarios[]/expanded",
     ];
 
     /// <summary>Keys that have only one value, some as long as the worlds name no other file.</summary>

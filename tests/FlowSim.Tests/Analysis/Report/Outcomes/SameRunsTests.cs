@@ -5,9 +5,26 @@ namespace FlowSim.Tests.Answers;
 /// <summary>The same runs get the same Answer, and the Answer and its table count the same runs.</summary>
 public sealed class SameRunsTests
 {
-    [Test, Long]
-    public void A_study_and_its_expansion_have_one_answer([Values("", "decides: [diverged-execution-share, halted]")]
-        string decides)
+    private const string Decides = "decides: [diverged-execution-share, halted]";
+    private const string Sweep = "sweep: { chunks-affected: [0.1%, 50%] }";
+    private const string Both = "strategies: [rolling, hcu], change: { chunks-affected: 50% }, rollout: { over: 1m }";
+    private const string Hcu = "strategies: [hcu], change: { chunks-affected: 50% }, rollout: { over: 1m }";
+    private const string Drain = "sets: [{ name: today }, { name: drain, upgrade-study: { drain: { window: 10s } } }]";
+
+    /// <summary>The kinds of study in the templates, and sweeps with and without a metric.</summary>
+    [TestCase(Both, "", "")]
+    [TestCase(Both, Decides, "")]
+    [TestCase(Both, Decides, Sweep)]
+    [TestCase(Hcu, "", Sweep)]
+    [TestCase(Hcu, "decides: [sealing-lost]", "sweep: { network.jitter: [0%, 20%] }")]
+    [TestCase(Hcu, "limits: [{ metric: sealing-lost, max: 60 }]", Sweep)]
+    [TestCase(Hcu, "expect: [{ metric: halted, max: 0 }]", "")]
+    [TestCase(Hcu, "", Drain)]
+    [TestCase(Hcu + ", recovery: { for: 30s, diagnosis: 10s, fix-after: 1m }", "decides: [sealing-lost]", Drain)]
+    [TestCase("strategies: [protocol-version], change: { chunks-affected: 0% }, rollout: { over: 1m, waves: 1, "
+        + "late: { by: 1m } }", "", "sweep: { late: [25%, 50%] }")]
+    [Long]
+    public void A_study_and_its_expansion_have_one_answer(string plan, string question, string sets)
     {
         using Tiny study = new($$"""
             format: 2
@@ -17,18 +34,32 @@ public sealed class SameRunsTests
                 profile: mainnet-2026
                 nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }
                 pipeline: { workload: { rate: 0.5 } }
-                seeds: 1..3
-                {{decides}}
-                upgrade-study: { strategies: [rolling, hcu], change: { chunks-affected: 50% }, rollout: { over: 1m } }
+                seeds: 1..2
+                {{question}}
+                {{sets}}
+                upgrade-study: { {{plan}} }
             """);
-        using StringWriter expanded = new();
-        Assert.That(CommandLine.Run(["plan", study.Scenario, "--expand"], expanded, expanded), Is.Zero);
-        using Tiny script = new(expanded.ToString());
         study.Run();
-        script.Run();
+        ScenarioResult own = study.LastResult!;
 
-        Assert.That(study.LastResult!.Answer, Does.Contain("diverged"));
-        Assert.That(script.LastResult!.Answer.Replace("+all+0.5", ""), Is.EqualTo(study.LastResult.Answer));
+        // In the study's place, the expansion finds its runs cached.
+        var file = ScenarioFile.Load(study.Scenario);
+        File.WriteAllText(study.Scenario, ExpandedFile.TextOf(file, file.Scenarios));
+        study.Run();
+
+        Assert.That((own.IsStudy, study.LastResult!.IsStudy), Is.EqualTo((true, false)));
+        Assert.That(study.LastResult.Answer.Replace("+all+0.5", ""), Is.EqualTo(own.Answer));
+    }
+
+    [Test]
+    public void An_expansion_with_another_set_is_an_ordinary_scenario()
+    {
+        var file = ScenarioFile.Of("s.yaml", Scenarios.Studies.SomeStudy.Text(Hcu, Drain));
+        string text = ExpandedFile.TextOf(file, file.Scenarios);
+
+        Assert.That(ScenarioFile.Of("e.yaml", text).Scenarios[0].ToldArms, Has.Exactly(2).Items);
+        Assert.That(ScenarioFile.Of("e.yaml", text.Replace("name: drain", "name: other")).Scenarios[0].ToldArms,
+            Is.Empty);
     }
 
     [Test]

@@ -13,7 +13,7 @@ public sealed class EveryInputTests
     private static readonly string[] NoInputs =
     [
         "name", "question", "tags", "calm-from", "conditions", "assumed", "challenge", "sets", "sweep",
-        "sweep-each-set", "tune", "decides", "limits", "expect", "may-halt", "margins", "map", "grid",
+        "sweep-each-set", "tune", "decides", "limits", "expect", "may-halt", "margins", "map", "grid", "expanded",
     ];
 
     private static readonly string[] Samples =

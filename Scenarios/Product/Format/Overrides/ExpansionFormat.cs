@@ -1,0 +1,78 @@
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>What an expanded study's reports need to know of the study.</summary>
+/// <param name="DefaultMetrics">The primary metrics that the study had without <c>decides</c>.</param>
+internal sealed record WrittenExpansion(IReadOnlyList<StudyArm> Arms, IReadOnlyList<string> DefaultMetrics);
+
+/// <summary>The scenario key <c>expanded</c>, by which a study and its expansion get the same Answer.</summary>
+internal static class ExpansionFormat
+{
+    private static readonly Field<string> Set = new("set", Applies.Always, Scalars.SetName, "The arm's set.", true);
+
+    private static readonly Field<string> Strategy =
+        new("strategy", Applies.Always, Scalars.Name, "Its strategy in the study.", true);
+
+    private static readonly Field<string> Series =
+        new("series", Applies.Always, Scalars.Text, "Its line in the study's sweep. Default the set.");
+
+    private static readonly Field<IReadOnlyList<(YamlScalar Key, YamlScalar Value)>> Levels = new("levels",
+        Applies.Always,
+        new TableShape<YamlScalar>("parameters with a value", Scalars.Placed(SweepFormat.Value), SweepFormat.Parameter),
+        "Its level of each factor of that sweep.");
+
+    private static readonly Field<IReadOnlyList<StudyArm>> Arms = new("arms", Applies.Always,
+        new ListShape<StudyArm>("a list of arms",
+            new Section<StudyArm>("an arm", [Set, Strategy, Series, Levels], ReadArm), 1, SetFormat.Most),
+        "What each set was in the study.", true);
+
+    private static readonly Field<IReadOnlyList<string>> DefaultMetrics = new("default-metrics", Applies.Always,
+        new ListShape<string>("a list of metrics", AmountFormat.Metric, 0, 10),
+        "The study's default for 'decides'. While 'decides' has these metrics, the answer says what happened.");
+
+    public static readonly Field<WrittenExpansion> Key = new("expanded", Applies.Always,
+        new Section<WrittenExpansion>("an expanded study", [Arms, DefaultMetrics],
+            at => new WrittenExpansion(at.Get(Arms), at.Or(DefaultMetrics, []))),
+        "Written by 'flowsim plan --expand', so that the answer is that of the study. It changes no run, and applies "
+            + "only while it lists every set, with the same factors.");
+
+    /// <summary>The YAML value for <see cref="Key"/>.</summary>
+    /// <param name="keys">The study's expansion.</param>
+    public static YamlMapping Written(Scenario study, YamlMapping keys) => Yaml.Mapping(
+        (Arms.Key, study.Arms.Select(WriteArm)),
+        (DefaultMetrics.Key, study.Criteria.Written is [] ? keys.Find("decides") : null));
+
+    /// <summary>The arms of a scenario's sets; null if the sets are no longer those of the study.</summary>
+    public static WrittenExpansion? Match(WrittenExpansion? written, IReadOnlyList<ParameterSet> sets)
+    {
+        if (written is null || sets.Count < 2) return null;
+        ILookup<string, StudyArm> bySet = written.Arms.ToLookup(arm => arm.Set);
+        StudyArm[] arms = [.. sets.SelectMany(set => bySet[set.Name].Take(1))];
+        bool fits = arms.Length == sets.Count && arms.All(arm =>
+            arm.Factors.Select(level => level.Factor).SequenceEqual(arms[0].Factors.Select(level => level.Factor)));
+        return fits ? written with { Arms = arms } : null;
+    }
+
+    private static YamlMapping WriteArm(StudyArm arm) => Yaml.Mapping((Set.Key, Yaml.Quoted(arm.Set)),
+        (Strategy.Key, arm.Strategy), (Series.Key, arm.Factors is [] ? null : Yaml.Quoted(arm.Series)),
+        (Levels.Key, arm.Factors is [] ? null
+            : Yaml.Mapping([.. arm.Factors.Select(level => (level.Factor, (object?)level.Text.Trim('"', '\'')))])));
+
+    private static StudyArm ReadArm(Values at)
+    {
+        (string set, string series) = (at.Get(Set), at.Or(Series, at.Get(Set)));
+        YamlEntry[] levels = [.. at.Or(Levels, []).Select(level =>
+            new YamlEntry(level.Key with { Text = SweepFormat.Parameter.Read(level.Key) }, level.Value))];
+
+        // The name of a study's only line is no part of its sets' names.
+        string[] parts = set.StartsWith(series, StringComparison.Ordinal) ? series.Split('+') : [];
+        return new StudyArm(set, set, at.Get(Strategy))
+        {
+            Series = series,
+            Factors = [.. levels.Select(SweepFactors.LevelOf)],
+            NameParts = SweepFormat.NameParts(set, parts, levels),
+        };
+    }
+}
