@@ -28,7 +28,7 @@ internal enum DivergenceReason : byte
 internal static class DivergenceReasons
 {
     /// <summary>Whether any image plans to change the result of a chunk.</summary>
-    public static bool ChangesResults(UpgradeSpec upgrade) =>
+    private static bool ChangesResults(UpgradeSpec upgrade) =>
         upgrade.Images.Any(image => image.Behaviours.Any(entry => entry.Behaviour.ChangesChunks));
 
     /// <summary>Null without a divergence, and if the record fits several causes or none.</summary>

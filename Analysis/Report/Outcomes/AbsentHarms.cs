@@ -86,7 +86,11 @@ internal sealed class AbsentHarms(Outcomes outcomes)
         if (arms.Any(arm => arm.Unobserved > 0)) return "it is unknown whether nodes diverge, as some had not returned";
         if (arms.Any(arm => arm.HasOlderBackups))
             return "it is unknown whether nodes diverge, as the backups are older than the runs";
-        if (arms.Any(arm => arm.Halts.Count > 0)) return "no node diverged before the halt";
+
+        // A stall that outlasts the observed period cuts it short even if it is no halt. A repaired halt does not.
+        RunHalt[] cuts = [.. arms.SelectMany(arm => arm.Halts).Where(halt => halt.Kind is not HaltKind.Recovered)];
+        if (cuts.Any(cut => cut.Stall is { IsHalt: true })) return "no node diverged before the halt";
+        if (cuts is not []) return "no node diverged before a stall cut the observation short";
         return result.Samples.Any(sample => sample.Runs.Any(PlanProgress.EndsInRollout))
             ? "no node had diverged yet"
             : "no node diverged";

@@ -40,7 +40,7 @@ internal sealed class ClientWaits(ScenarioResult result)
     public Figure? ReadTail(ScopedRuns sample)
     {
         if (!HasLongest || kind is null) return ReadQuantile(sample);
-        Figure[] each = [.. sample.Runs.Where(run => run.Health?.LongestWaits is not null).Select(ReadLongest)];
+        Figure[] each = [.. sample.Runs.Select(RunDelays.ReadLongest).OfType<Figure>()];
         return each is [] || sample.Runs.Any(HasStopped) ? null : Figure.Largest(each);
     }
 
@@ -48,11 +48,10 @@ internal sealed class ClientWaits(ScenarioResult result)
     /// </summary>
     public Blocker? FindBlocker(ScopedRuns sample)
     {
-        Measurement? worst =
-            sample.Runs.Where(run => run.Health?.LongestWaits is not null).MaxBy(run => ReadLongest(run).Value);
+        Measurement? worst = sample.Runs.MaxBy(run => RunDelays.ReadLongest(run)?.Value);
         return worst?.Disruptions?.FirstOrDefault(disruption =>
             disruption.Of is StalledStage.Clients or StalledStage.Collection
-            && 2 * disruption.Held.TotalSeconds >= ReadLongest(worst).Value)?.Obstacle;
+            && 2 * disruption.Held.TotalSeconds >= RunDelays.ReadLongest(worst)?.Value)?.Obstacle;
     }
 
     /// <summary>The most transactions of a run that took over 30 s to seal; null if that was not measured.</summary>
@@ -60,15 +59,6 @@ internal sealed class ClientWaits(ScenarioResult result)
         sample.Runs.Select(run => run.Find(TransactionHarm.Slow.Name)).MaxBy(count => count?.Value) is { } most
             ? new Figure(most.Value, Notation.Count, most.Bound)
             : null;
-
-    /// <summary>The stored wait is the chain's. The p99 is longer if an access node learned of the seals late.
-    /// </summary>
-    private Figure ReadLongest(Measurement run)
-    {
-        LongestWaits waits = run.Health!.LongestWaits!.Value;
-        double reported = run.Find(Tail!.Name) is { Bound: Bound.None } tail ? tail.Value : 0;
-        return ToFigure(new Bounded(Math.Max(waits.Seconds, reported), waits.Overdue > 0 ? Bound.AtLeast : Bound.None));
-    }
 
     /// <summary>The p99 in the worst period, so that healthy time does not dilute it.</summary>
     private Figure? ReadQuantile(ScopedRuns sample)
@@ -78,7 +68,7 @@ internal sealed class ClientWaits(ScenarioResult result)
         if (sample.Runs.Any(run => metrics.Any(name => EndlessQuantiles.InRun(run, name) is not null))) return null;
         Bounded?[] each = [.. sample.Runs.Select(run =>
             metrics.Select(name => CensoredValues.Find(run, name)).MaxBy(wait => wait?.Value))];
-        return each.Contains(null) ? null : Figure.Largest(each.Select(wait => ToFigure(wait!.Value)));
+        return each.Contains(null) ? null : Figure.Largest(each.Select(wait => RunDelays.ToFigure(wait!.Value)));
     }
 
     /// <summary>The medians before the first disturbance and after the last; null unless they clearly differ.
@@ -95,8 +85,4 @@ internal sealed class ClientWaits(ScenarioResult result)
     }
 
     public static bool HasStopped(Measurement run) => run.ForkedSince is not null || CensoredValues.EndsHalted(run);
-
-    private static Figure ToFigure(Bounded seconds) => seconds.Value < 9.95
-        ? Figure.Duration(seconds) with { Notation = Notation.FineSeconds }
-        : Figure.Duration(seconds);
 }

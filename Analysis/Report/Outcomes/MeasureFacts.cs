@@ -9,9 +9,6 @@ namespace FlowSim.Analysis.Report;
 /// <param name="harms">The facts on harms, which make some measures a repetition.</param>
 internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
 {
-    /// <summary>Any restart loses a few views.</summary>
-    private const double LeastLostViews = 0.03;
-
     /// <summary>Lost views and slow transactions are few, so their numbers vary much by chance.</summary>
     private const double CountFactor = 1.5;
 
@@ -23,9 +20,6 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
 
     /// <summary>An epoch that ends within so many seconds of its target is on time.</summary>
     private const double OnTime = 5;
-
-    /// <summary>The longest wait of a healthy network is below this multiple of its median.</summary>
-    private const double UsualTail = 1.5;
 
     private const string MissedEnd = "the epoch missed its target end";
 
@@ -124,7 +118,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
     /// <summary>A tail that is close to a short median is healthy, and must not sound like a harm.</summary>
     private bool IsUsual(ScopedRuns sample, Figure tail) =>
         tail.Bound is Statistics.Bound.None && tail.Value < TransactionTimes.Horizon.TotalSeconds
-        && tail.Value < UsualTail * ClientWaits.ReadUsual(sample, waits.Median)?.Median.Value;
+        && tail.Value < RunDelays.UsualTail * ClientWaits.ReadUsual(sample, waits.Median)?.Median.Value;
 
     private string NameMetric(Figure tail) => waits.HasLongest && tail.Value > TransactionTimes.Horizon.TotalSeconds
         ? TransactionHarm.Slow.Name
@@ -156,7 +150,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
     private IEnumerable<Fact> ListLostViews() => Fact.Graded(
         from sample in result.Samples
         let share = ReadShareOfViews(sample, FinalizedChain.LostViews.Name)
-        where share?.Value >= LeastLostViews
+        where share?.Value >= RunDelays.LeastLostViews
         select new Fact(sample.Scope, "views were lost", alike => Say($"{Fact.Typical(alike)} of views were lost"))
         { Size = share, Metric = FinalizedChain.LostViews.Name },
         CountFactor);

@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 /// <remarks>Switchovers, divergences and stuck nodes have chapters of their own.</remarks>
 internal sealed class FateChapters(Measurement run, RecordedTimeline timeline, StoryWords words)
 {
-    /// <summary>A group with more times, or with random ones, has one chapter with the first and the last.</summary>
+    /// <summary>A group with more times, or with random ones, has only one chapter.</summary>
     private const int MostTimes = 4;
 
     public IEnumerable<Chapter> All() =>
@@ -41,9 +41,13 @@ internal sealed class FateChapters(Measurement run, RecordedTimeline timeline, S
         string[] nodes = [.. same.Select(fate => fate.Node).Distinct()];
         (SimTime first, SimTime last) = (TimeOf(same[0])!.Value, TimeOf(same[^1])!.Value);
         string until = words.Time(first) == words.Time(last) ? "" : $" (the last at {words.Time(last)})";
-        string? sequel = Sequel(same);
-        string text = words.Clause(nodes, Predicate(same[0])) + until
-            + (sequel is null ? "" : $", and {(nodes is [_] ? Strings.Singular(sequel) : sequel)}");
+
+        // Each node has its own time, unless some had the event more than once.
+        (NodeFate[] told, string later) = nodes.Length < same.Length ? (same, until)
+            : words.Split(same, fate => (fate.Node, TimeOf(fate)!.Value), _ => true);
+        string? sequel = Sequel(same), others = told.Length < same.Length ? "they " : "";
+        string text = words.Clause([.. told.Select(fate => fate.Node).Distinct()], Predicate(same[0])) + later
+            + (sequel is null ? "" : $", and {others}{(nodes is [_] ? Strings.Singular(sequel) : sequel)}");
 
         // A return alone only precedes the chapter on a divergence or a stuck node.
         bool isAside = same[0].IsRandom || same[0].Ending >= FateEnding.Repaired;

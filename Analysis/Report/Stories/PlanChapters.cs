@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Timeline;
 using FlowSim.Faults;
@@ -39,11 +38,10 @@ internal sealed class PlanChapters(RunSpec spec, Measurement run, RecordedTimeli
     {
         if (change.SealedAt is { } announced)
             yield return new Chapter(announced, ChapterKind.Detail, $"Image {change.Image} is announced on chain.");
-        if (change.PassedAt is not { } at) yield break;
-        if (spec.Upgrade!.HasNetworkReference && !DivergenceReasons.ChangesResults(spec.Upgrade)) yield break;
-        string text = spec.Upgrade.HasNetworkReference
-            ? Invariant($"Activation: from block {change.Height}, the network follows the rules of image ")
-            : Invariant($"Activation: block {change.Height} is finalized under the rules of image ");
+
+        // If nodes switch at their own times, only a seal shows which rules the network follows.
+        if (change.PassedAt is not { } at || spec.Upgrade!.HasNetworkReference) yield break;
+        string text = Invariant($"Activation: block {change.Height} is finalized under the rules of image ");
         yield return new Chapter(at, ChapterKind.Plan, $"{text}{change.Image}.")
         { Block = change.Height, Series = Activations };
     }

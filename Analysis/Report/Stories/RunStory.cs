@@ -119,7 +119,7 @@ internal enum Naming : byte { Short, Examples, Regions }
 /// <summary>Formats the nodes and times of a story.</summary>
 internal sealed class StoryWords(RunSpec spec, RunClock? clock)
 {
-    private const int MostNamed = 5, MostRegions = 2;
+    private const int MostNamed = 5, MostRegions = 2, MostTimes = 4;
 
     private readonly Dictionary<string, int> indexes =
         spec.Nodes.Index().ToDictionary(node => node.Item.Name, node => node.Index);
@@ -160,6 +160,23 @@ internal sealed class StoryWords(RunSpec spec, RunClock? clock)
         if (fillsRegions) return Invariant($"all {nodes.Length} {kind} in {place}");
         return Invariant($"{nodes.Length} of {all.Length} {kind}")
             + (isOneRole && naming is not Naming.Short ? $" ({listed[0]}, {listed[1]}, …)" : "");
+    }
+
+    /// <summary>Splits events of one kind into those at the first time, and an aside with the times of the other nodes.
+    /// </summary>
+    /// <param name="isLike">Whether an event may share the clause of the first.</param>
+    public (T[] First, string Later) Split<T>(
+        IEnumerable<T> events, Func<T, (string Node, SimTime At)> read, Predicate<T> isLike)
+    {
+        T[] all = [.. events.OrderBy(entry => read(entry).At).DistinctBy(entry => read(entry).Node)];
+        T[] first = [.. all.Where(entry => isLike(entry) && IsAtOnce(read(all[0]).At, read(entry).At))];
+        var later = all.Except(first).Select(read).GroupBy(entry => Time(entry.At), entry => entry.Node).ToArray();
+        if (later is []) return (first, "");
+        IEnumerable<string> each = later.Select(same => $"{Nodes(same, Naming.Short)} at {same.Key}");
+        return (first, later.Length > MostTimes ? Invariant($" ({all.Length - first.Length} more by {later[^1].Key})")
+            : $" (then {string.Join(", ", each)})");
+
+        bool IsAtOnce(SimTime from, SimTime at) => Time(from) == Time(at) || (at - from).TotalSeconds < 0.5;
     }
 
     /// <summary>Completes a sentence. A node's name keeps its case.</summary>

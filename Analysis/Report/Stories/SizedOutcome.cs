@@ -14,7 +14,8 @@ internal sealed record SizedOutcome(object Kind, double Size, string Clause)
     /// <summary>A run's outcomes, the gravest first.</summary>
     public static SizedOutcome[] Find(Measurement run) =>
         run.ForkedSince is not null ? [.. Harms(run).Take(1)]
-        : [.. Harms(run), .. Shortfalls(run), .. RunStalls.LongestByStage(run).Select(Of), .. Costs(run)];
+        : [.. Harms(run), .. Shortfalls(run), .. RunStalls.LongestByStage(run).Select(Of), .. Costs(run),
+            .. RunDelays.Find(run)];
 
     public static SizedOutcome Of(RunStall stall) => new((stall.Stage, stall.IsPlanned), stall.Length.Seconds.Value,
         $"{NameOf(stall.Stage)} {(stall.IsPlanned ? "paused" : "stalled")} "

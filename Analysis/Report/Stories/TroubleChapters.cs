@@ -91,7 +91,8 @@ internal sealed partial class TroubleChapters(
         where stall is { Follows: null, Simulated.From: not null }
         let why = stall.IsPlanned ? ", as planned"
             : CauseText.Because(stall.Cause ?? new Blocker(StallCause.NotIdentified, 0, []))
-        select new Chapter(stall.Simulated.From!.Value, stall.Cause is null ? ChapterKind.Cause : ChapterKind.Trouble,
+        let kind = stall.IsPlanned ? ChapterKind.Outcome : ChapterKind.Trouble
+        select new Chapter(stall.Simulated.From!.Value, stall.Cause is null ? ChapterKind.Cause : kind,
             $"{stall.Stage} stops for {Figure.Duration(stall.Length.Seconds)}{why}.")
         {
             Series = new EventSeries($"stalls of {Strings.NameOf(stall.Stage)}", IsPartial: true),
@@ -167,6 +168,8 @@ internal sealed partial class TroubleChapters(
         bool isNotable = IsGrave(one) || IsPlanned(one) || Answered.Contains(StallOf(one))
             || (!IsShort(one) && one == Disruptions.Where(other => other.Of == one.Of).MaxBy(other => other.Held));
         ChapterKind kind = isNotable ? ChapterKind.Trouble : ChapterKind.Detail;
+        // The pause that an Answer tells must outlast the steps of the plan in a story that is cut.
+        if (IsPlanned(one) && Answered.Contains(StallOf(one))) kind = ChapterKind.Outcome;
         if (isMain || Precedes(one)) kind = ChapterKind.Cause;
         bool hasEnd = one == Main || IsGrave(one) || !one.HasLength;
         (string begins, string ends) = Effect(one, hasLength: !isMain && !hasEnd && one.During.Until is not null);
@@ -255,18 +258,16 @@ internal sealed partial class TroubleChapters(
         };
     }
 
-    /// <summary>A chapter for each role and cause. It gives the first block, and the nodes that diverged there.
-    /// Rejoins at other times are separate events, even if they reach the same block.</summary>
+    /// <summary>A chapter for each role and cause. It gives the first block, and each node's own time.</summary>
     private IEnumerable<Chapter> Divergences() => diverged.GroupBy(one => (one.Role, Occasion(one))).Select((same, i) =>
     {
         NodeDivergence first = same.First().Divergence!;
         string[] all = [.. same.Select(one => one.Node).Distinct()];
-        DivergenceCase[] together = [.. same.Where(one => one.Divergence!.Height == first.Height
-            && (!one.Kind.Traits().IsRejoin || one.Divergence.At < first.At + Causes.StallTracker.Onset))];
-        string[] there = [.. together.Select(one => one.Node).Distinct()];
+        (DivergenceCase[] together, string later) = words.Split(
+            same, found => (found.Node, found.Divergence!.At), found => found.Divergence!.Height == first.Height);
+        string[] there = [.. together.Select(one => one.Node)];
         string occasion = CaseText.Age(together) + same.Key.Item2;
-        string text = Sentence(words.Clause(there, Invariant($"diverge at block {first.Height}, {occasion}"))
-            + (all.Length > there.Length ? Invariant($" ({all.Length - there.Length} more later)") : ""));
+        string text = Sentence(words.Clause(there, Invariant($"diverge at block {first.Height}, {occasion}")) + later);
         string detection = first.DetectedAt - first.At is not { TotalSeconds: var after } ? " Never detected."
             : $" Detected after {Figure.Duration(after)} by {Detectors([same.First()])}.";
         if (same.Key.Role is Role.Verification) detection = "";
@@ -275,8 +276,7 @@ internal sealed partial class TroubleChapters(
             Series = new EventSeries($"occasions on which {NodesOf(same.Key.Role)} diverge"),
             Nodes = all,
             Marked = there,
-            ShownAt = same.Select(one => one.Divergence!)
-                .Last(one => one.Height == first.Height && one.At < first.At + Causes.StallTracker.Onset).At,
+            ShownAt = together[^1].Divergence!.At,
             IsKey = i == 0 && LeadsWithDivergence,
             Block = first.Height,
         };
@@ -295,7 +295,9 @@ internal sealed partial class TroubleChapters(
         from same in (run.Divergence?.Cases ?? []).Where(one => one.IsStuck)
             .GroupBy(one => new CaseText(spec, run).RefusedStart(one.Node, timeline) ?? Occasion(one))
         let nodes = same.Select(one => one.Node).Distinct().ToArray()
-        let text = Sentence(words.Clause(nodes, $"get stuck {same.Key}"))
+        let times = words.Split(same, found => (found.Node, found.Idle!.Value.From), _ => true)
+        let first = times.First.Select(found => found.Node).ToArray()
+        let text = Sentence(words.Clause(first, $"get stuck {same.Key}") + times.Later)
         select new Chapter(same.Min(one => one.Idle!.Value.From), ChapterKind.Trouble, text)
         { Nodes = nodes, Series = new EventSeries("occasions on which nodes get stuck") };
 
@@ -329,7 +331,11 @@ internal sealed partial class TroubleChapters(
             return new Chapter(timeline.EndedAt, ChapterKind.Outcome, "The run ends without a finalized block.");
         string text = Invariant($"The run ends with block {timeline.Finalized.Last} finalized")
             + (run.FinalizedBlocks is null ? Invariant($" and block {timeline.Sealed.Last} sealed.") : ".");
-        return new Chapter(timeline.EndedAt, ChapterKind.Progress, text) { Block = (ulong)timeline.Finalized.Last };
+        string? delays = RunDelays.Find(run).Select(delay => delay.Clause).ToArray() is [_, ..] clauses
+            ? Strings.Listed(clauses)
+            : null;
+        return new Chapter(timeline.EndedAt, ChapterKind.Progress, delays is null ? text : $"{text} In all, {delays}.")
+        { Block = (ulong)timeline.Finalized.Last, Gist = text, Outcome = delays };
     }
 
     public static string Detectors(DivergenceCase[] cases) => Joined(cases.Select(one => one.Divergence!.DetectedBy)

@@ -73,8 +73,9 @@ public sealed class ProcedureTests
         Assert.That(run.Story, Does.Contain("40 s  Procedure 'mine' has used up the time"));
 
         using Tiny tiny = new(Scripted());
-        Assert.That(With(Slow, () => tiny.AsTyped("run", "--workers", "1")).Output,
-            Does.Match(@"procedure overran \(by up to 17\d s\)"));
+        Assert.That(Wording.Flat(With(Slow, () => tiny.AsTyped("run", "--workers", "1")).Output),
+            Does.Match(@"procedure overran \(by up to 17\d s\)").And.Contain("a stall cut the observation short")
+                .And.Not.Contain("the halt"));
 
         static Steps Slow(Operators operators)
         {

@@ -47,7 +47,7 @@ public sealed class SweepWarningTests
             (Restore, Restore.But(("003", "001, execution-002")) + "image: new }, " + Restore.But(("110s", "190s")))));
         string story = tiny.Call("explain").Output;
         Assert.That(string.Join(' ', story.Split('\n').Select(Trimmed)),
-            Does.Match(@"execution-\d+ and -\d+ diverge at block \d+, after a restore[^.]*\(1 more later\)"));
+            Does.Match(@"-002 diverges at block \d+, after a restore[^.]*-001 at 125 s, execution-003 at 207 s\)"));
 
         static string Trimmed(string line) => line.Trim();
     }

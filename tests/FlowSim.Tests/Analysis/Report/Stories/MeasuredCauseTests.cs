@@ -217,6 +217,70 @@ public sealed class MeasuredCauseTests
             Does.Contain("consensus-003 has no beacon key for epoch").And.Contain("130 s consensus-003 is back"));
     }
 
+    [Test]
+    public void Nodes_that_diverge_at_one_block_have_their_own_times()
+    {
+        using Tiny tiny = Scenario("""
+            nodes: { consensus: 4, collection: 2, verification: 4, access: 2 }
+            pipeline: { workload: { rate: 1.6 } }
+            seeds: [3]
+            upgrade-study:
+              change: { chunks-affected: 0.5% }
+              rollout: { over: 2m }
+              verifiers: by-operator
+              drain: { window: 10s }
+              observe: 90s
+              strategies: [hcu]
+            sets:
+              - name: hcu
+                upgrade-study:
+                  restarts: { every: upgrade, for: 2m, of: { role: execution, count: 1 }, returns-with: image-on-disk }
+              - { name: rolling, upgrade-study: { strategies: [rolling] } }
+            """);
+
+        Assert.That(Wording.Flat(tiny.AsTyped("explain", "--set", "rolling").Output),
+            Does.Match(@"93 s execution-004 diverges at block 101, [^.]*execution-001 at 116 s\)")
+                .And.Not.Contain("Activation"));
+    }
+
+    [Test]
+    public void Explain_has_the_longest_wait_the_lost_views_and_each_nodes_return()
+    {
+        using Tiny tiny = Scenario("""
+            nodes: { consensus: 7, collection: 1, execution: 2, verification: 3, access: 2 }
+            faults:
+              - { crash: { nodes: [access-001] }, during: 20s..60s }
+              - { crash: { nodes: [consensus-001] }, during: 20s..90s }
+            seeds: 1..2
+            duration: 130s
+            """);
+        tiny.Run();
+        ScopedRuns sample = tiny.LastResult!.Samples[0];
+        Figure longest = new ClientWaits(tiny.LastResult).ReadTail(sample)!.Alone();
+        string story = Wording.Flat(tiny.AsTyped("explain").Output);
+
+        Assert.That(story, Does.Contain($"time to seal reached {longest}")
+            .And.Contain($"{sample.Runs.Max(run => run[TransactionHarm.Slow.Name])} transactions took over 30 s")
+            .And.Contain($"{sample.Runs.Max(run => run["lost-views"]) / 10:0}% of views were lost")
+            .And.Contain("60 s access-001 is back").And.Contain("90 s consensus-001 is back"));
+    }
+
+    [Test]
+    public void Many_nodes_with_one_fate_have_their_own_times()
+    {
+        IEnumerable<string> faults = Enumerable.Range(1, 5)
+            .Select(node => $"{{ crash: {{ nodes: [consensus-00{node}] }}, during: {node}0s..{node}5s }}");
+        using Tiny tiny = Scenario($$"""
+            nodes: { consensus: 7, collection: 0, execution: 0, verification: 0, access: 0 }
+            faults: [ {{string.Join(", ", faults)}} ]
+            seeds: [1]
+            duration: 90s
+            """);
+
+        Assert.That(Wording.Flat(tiny.AsTyped("explain").Output),
+            Does.Contain("15 s consensus-001 is back (then consensus-002 at 25 s,").And.Contain("-005 at 55 s)"));
+    }
+
     private static Tiny Scenario(string keys) => new($"""
         format: 2
         scenarios:

@@ -97,7 +97,7 @@ public sealed class RunStoryTests
     }
 
     [TestCase("plain", "5", @"(?s)123 s  verification-\d+ and -\d+ restart.*Repair: [^\n]*verif[^\n]*old.*resumes")]
-    [TestCase("max-version", "3", @"(?s)Sealing paused for 37 s at the\s+activation")]
+    [TestCase("max-version", "3", @"(?s)Sealing paused for 37 s at the\s+activation.*as planned")]
     [Long]
     public void A_story_tells_early_nodes_the_repair_that_worked_and_a_planned_pause(
         string set, string seed, string pattern)

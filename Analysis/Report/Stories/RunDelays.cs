@@ -1,0 +1,44 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>How long one run kept its clients waiting, and how many of its views were lost.</summary>
+internal static class RunDelays
+{
+    /// <summary>Any restart loses a few views.</summary>
+    public const double LeastLostViews = 0.03;
+
+    /// <summary>The longest wait of a healthy network is below this multiple of its median.</summary>
+    public const double UsualTail = 1.5;
+
+    /// <summary>Those that a healthy run lacks. Compression distorts them, and a halt leaves only the time before.
+    /// </summary>
+    public static IEnumerable<SizedOutcome> Find(Measurement run)
+    {
+        if (run.Clock is not null || run.ForkedSince is not null || CensoredValues.EndsHalted(run)) yield break;
+        if (ReadLongest(run) is { } wait
+            && (wait.Value >= TransactionTimes.Horizon.TotalSeconds || wait.Value >= UsualTail * run["tx-seal-p50"]))
+            yield return new(nameof(LongestWaits), wait.Value, $"time to seal reached {wait}");
+        if (run[TransactionHarm.Slow.Name] is > 0 and double slow)
+            yield return new(TransactionHarm.Slow, slow, $"{Strings.Count((int)slow, "transaction")} took over 30 s");
+        Figure lost = new((run[FinalizedChain.LostViews.Name] ?? 0) / 1000, Notation.WholePercent);
+        if (lost.Value >= LeastLostViews)
+            yield return new(FinalizedChain.LostViews, lost.Value, $"{lost} of views were lost");
+    }
+
+    /// <summary>The longest time to seal; null if the run has none. The stored wait is the chain's, and the p99 is
+    /// longer if an access node learned of the seals late.</summary>
+    public static Figure? ReadLongest(Measurement run)
+    {
+        if (run.Health?.LongestWaits is not { } waits) return null;
+        double reported = run.Find("tx-seal-p99") is { Bound: Bound.None } tail ? tail.Value : 0;
+        return ToFigure(new Bounded(Math.Max(waits.Seconds, reported), waits.Overdue > 0 ? Bound.AtLeast : Bound.None));
+    }
+
+    public static Figure ToFigure(Bounded seconds) => seconds.Value < 9.95
+        ? Figure.Duration(seconds) with { Notation = Notation.FineSeconds }
+        : Figure.Duration(seconds);
+}
