@@ -17,8 +17,9 @@ internal sealed class AnswerFigures(RenderedStudy study)
     private const string NoFigure =
         @"[\d,]+ (more )?(seeds?|others?|sets?|metrics?|strategies|conditions|expectations)\b"
         + @"|use at least \d+|or \d+ to show|\d+% CI|\d+ of (?=\d+ expectations)|\S+=\S+| -\d{3}\b(?![.%])"
-        + @"|(?<=diverged|per upgrade) over \S+ \w+|by \d+% in the worst run"
-        + $"|{UntabledFigures.FateTime}|{UntabledFigures.CatchUp}|{UntabledFigures.FateNodes}";
+        + @"|(?<=diverged|per upgrade|nodes|on average) over \S+ \w+|by \d+% in the worst run"
+        + $"|{UntabledFigures.FateTime}|{UntabledFigures.CatchUp}|{UntabledFigures.FateNodes}"
+        + $"|{UntabledFigures.MeanNodes}";
 
     private const string LackOfSeeds = @"seeds? (cannot|may not|can tell)|too few seeds|with \d+ seeds?\b";
 

@@ -19,7 +19,18 @@ internal sealed class OutcomeCells(RenderedStudy study)
     {
         // Such a column stands for several samples, and each row may show another one.
         if (ProblemCounts.ShowsWorstConditions(table) || data.IsOfOrderings) return Absences();
-        return [.. data.Samples.SelectMany(InSample, (sample, fault) => $"{fault} in {sample.Scope}"), .. Absences()];
+        return [.. data.Samples.SelectMany(InSample, (sample, fault) => $"{fault} in {sample.Scope}"),
+            .. InControl().Select(fault => $"{fault} in the control"), .. Absences()];
+    }
+
+    /// <summary>A control has the set's seeds, and only its health in the data files.</summary>
+    private IEnumerable<string> InControl()
+    {
+        if (data.Result.At("control.health") is not { } health) return [];
+        if (study.Parts.Problems is not { Columns: [_, var column] } both) return ["there is no column"];
+        (KeyRow, string)[] cells = [.. both.Rows.Zip(column.Cells, (row, cell) => (row, cell.Text))];
+        return [.. Stalls(data.Samples[0] with { Stalls = health.Items("stalls") }, cells),
+            .. Losses(health.Items("transactions"), cells)];
     }
 
     private IEnumerable<string> InSample(DataSample sample)
@@ -28,7 +39,7 @@ internal sealed class OutcomeCells(RenderedStudy study)
             .FirstOrDefault(one => data.NamedBy(one.Group, one.Heading, table.Caption).SequenceEqual([sample]));
         (KeyRow Row, string Text)[] cells =
             column is null ? [] : [.. table.Rows.Zip(column.Cells, (row, cell) => (row, cell.Text))];
-        return [.. Stalls(sample, cells), .. Losses(sample, cells), .. Waits(sample, cells)];
+        return [.. Stalls(sample, cells), .. Losses(FatesOf(sample), cells), .. Waits(sample, cells)];
     }
 
     private static IEnumerable<string> Stalls(DataSample sample, (KeyRow Row, string Text)[] cells)
@@ -52,11 +63,11 @@ internal sealed class OutcomeCells(RenderedStudy study)
         }
     }
 
-    private IEnumerable<string> Losses(DataSample sample, (KeyRow Row, string Text)[] cells) =>
+    private static IEnumerable<string> Losses(JsonElement[] runs, (KeyRow Row, string Text)[] cells) =>
         from fate in (string[])["refused", "lost"]
         from cell in cells
         where cell.Row.Label.Says($"^{fate} transactions") && cell.Text is not "unknown"
-        let most = FatesOf(sample).Max(fates => fates.Number(fate))
+        let most = runs.Max(fates => fates.Number(fate))
         where !PrintedNumber.In(cell.Text)[0].Is(most)
         select $"the worst run had {most} {fate}, not {cell.Text}";
 

@@ -24,6 +24,10 @@ public sealed class UntabledFigureTests
         + "faults: [{ crash: { role: consensus, count: 3 }, during: 1m..2m }]; seeds: 1..2; "
         + "sets: [{ name: alpha, KP: 0, KI: 0, KD: 0 }]";
 
+    private const string Verifiers =
+        "nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }; seeds: 1..2; "
+        + "upgrade-study: { strategies: [hcu], change: { chunks-affected: 50% }, rollout: { over: 1m } }";
+
     private const string Restarts =
         "nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }; seeds: 1..2; "
         + "decides: [diverged-per-rejoin]; upgrade-study: { strategies: [hcu, protocol-version], "
@@ -35,6 +39,7 @@ public sealed class UntabledFigureTests
     [TestCase(Slow, @"(?<=[(]by )\d", "9$&", "not the worst drift")]
     [TestCase(Late, @"(?<=ended (up to )?)\d", "9$&", "not the epoch's end")]
     [TestCase(Restarts, @"(?<=over |Within )\d", "9$&", "not the window")]
+    [TestCase(Verifiers, @"\d(?= of 3 verification nodes on average)", "9", "not the mean of the diverged nodes")]
     [TestCase(Return, "back at 70", "back at 10", "not the time of a fate")]
     [TestCase(Return, @"(?<=caught up \w+ )\d", "9$&", "not the time to catch up")]
     public void A_wrong_figure_fails(string keys, string from, string to, string violation)
@@ -63,6 +68,18 @@ public sealed class UntabledFigureTests
         Assert.That(new UntabledFigures(study).Violations(), Is.Empty, study.Terminal);
         Assert.That(new UntabledFigures(study with { DetailBlocks = wrong }).Violations(),
             Has.Some.Contains("not the limit's verdict"), study.Terminal);
+    }
+
+    [Test]
+    public void A_wrong_cell_of_the_control_fails()
+    {
+        RenderedStudy study = Render(Return.Replace("count: 1", "count: 3"));
+        KeyTable table = study.Parts.Problems!;
+        KeyTable wrong = table with { Columns = [table.Columns[0], table.Columns[0] with { Heading = "control" }] };
+
+        Assert.That(new OutcomeCells(study).Violations(), Is.Empty, study.Terminal);
+        Assert.That(new OutcomeCells(study with { Parts = study.Parts with { Problems = wrong } }).Violations(),
+            Has.Some.EndsWith("in the control"), study.Terminal);
     }
 
     private static RenderedStudy Render(string keys)

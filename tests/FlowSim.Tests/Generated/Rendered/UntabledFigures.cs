@@ -6,7 +6,7 @@ using static FlowSim.Tests.Generated.TextSearch;
 namespace FlowSim.Tests.Generated;
 
 /// <summary>What no estimate stands behind is in the data files too: the runs that stalled, a drift's worst run, a
-/// divergence's period, the verdicts of limits, and the fates of nodes.</summary>
+/// divergence's period and nodes, the verdicts of limits, and the fates of nodes.</summary>
 internal sealed class UntabledFigures(RenderedStudy study)
 {
     /// <summary>The times of a fate, which no table has.</summary>
@@ -16,6 +16,9 @@ internal sealed class UntabledFigures(RenderedStudy study)
     public const string CatchUp = $"caught up (at once|(in|within) {Amount})";
 
     public const string FateNodes = @"\d+ [a-z ]*nodes(?= were back| reconnected| bootstrapped| caught up| left)";
+
+    /// <summary>The tables have this mean only for execution nodes.</summary>
+    public const string MeanNodes = $@"(?<amount>{Numeric}) of (?<m>\d+) (?<role>[a-z]+) nodes on average";
 
     private const string Amount = $"(?<amount>{Numeric}{Time})";
 
@@ -30,7 +33,8 @@ internal sealed class UntabledFigures(RenderedStudy study)
         .. Check(Stall, "wrong count of stalled runs", IsCounted),
         .. Check($"by (?<amount>{Numeric})% in the worst run", "not the worst drift", IsWorstDrift),
         .. Check($"epoch ended (up to |at least )?{Amount} (late|early)", "not the epoch's end", IsEpochEnd),
-        .. Check($"((diverged|per upgrade) over|^Within) {Amount}", "not the window", IsWindow),
+        .. Check($"((diverged|per upgrade|nodes|average) over|^Within) {Amount}", "not the window", IsWindow),
+        .. Check(MeanNodes, "not the mean of the diverged nodes", IsMeanOfNodes),
         .. Check(FateTime, "not the time of a fate", IsTimeOfFate),
         .. Check(CatchUp, "not the time to catch up", IsCatchUp),
         .. study.BlockCells.Where(cell => cell.InBlock!.Verdict.Says("limit") && !IsVerdictOfLimit(cell))
@@ -71,8 +75,22 @@ internal sealed class UntabledFigures(RenderedStudy study)
     private static bool IsEpochEnd(Match told, DataSample sample) =>
         AmountIn(told).Is(Largest(sample, EpochEnds.WorstError.Name));
 
-    private bool IsWindow(Match told, DataSample sample) => AmountIn(told)
-        .Is(data.Result.Number("divergenceRates.untilSeconds") - data.Result.Number("divergenceRates.fromSeconds"));
+    /// <summary>The window ends early if all runs do.</summary>
+    private bool IsWindow(Match told, DataSample sample)
+    {
+        double? until = data.Result.Number("divergenceRates.untilSeconds");
+        double? end = Largest(sample, "run-length") * (Largest(sample, "time-compression") ?? 1);
+        double? from = data.Result.Number("divergenceRates.fromSeconds");
+        return AmountIn(told).Is(until - from) || (end < until && AmountIn(told).Is(end - from));
+    }
+
+    private bool IsMeanOfNodes(Match told, DataSample sample) => (
+        from arm in data.Result.Items("divergenceRates.arms")
+        from role in arm.Items("roles")
+        where Same(role.Text("role"), told.Groups["role"].Value)
+        let runs = arm.Number("runsWithDivergence.total")
+        select AmountIn(told).Is(role.Number("diverged.events") / runs)
+            && role.Number("diverged.total") == told.Whole("m") * runs).Contains(true);
 
     private IEnumerable<JsonElement> FatesOf(DataSample sample) => data.Result.Items("health")
         .Where(health => data.ScopeOf(health) with { Stratum = sample.Scope.Stratum } == sample.Scope)
