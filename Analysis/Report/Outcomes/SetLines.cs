@@ -125,7 +125,8 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
 
         // The longest stall of each set stands for it.
         Fact[] each = [.. leading.GroupBy(fact => fact.Scope, (_, own) => own.MinBy(fact => fact.Grade)!)];
-        string label = opened = NameAll(each);
+        string label = NameAll(each);
+        if (each.All(fact => fact.Label == label)) opened = label;
         string cause = each.DistinctBy(fact => (fact.Label, fact.Cause)).Count() == 1 ? NameCause(each[0]) : "";
         double? top = each.Max(fact => fact.Size?.Value);
 
@@ -136,7 +137,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         isOpenedForAll = isEverywhere && leading.Length == each.Length;
         bool differOnlyInEnding = each.DistinctBy(fact => (fact.Say([fact]), fact.Runs, fact.Cause)).Count() == 1
             && each.All(fact => fact.Sequel.StartsWith(And, StringComparison.Ordinal));
-        if (differOnlyInEnding && each[0].Say([each[0]]).Text == label) label += openedRuns = each[0].Runs;
+        if (differOnlyInEnding && each[0].Say([each[0]]).Text == opened) label += openedRuns = each[0].Runs;
         bool isMeasure = each[0] is { Rank: null, Size: not null } && (isEverywhere || each[0].Most is not " most");
 
         // The worst runs of alike sets may be that far apart by chance.
