@@ -63,7 +63,7 @@ internal sealed class AbsentHarms(Outcomes outcomes)
         if (result.Samples.All(HasNoStall)) return ["nothing stalled"];
         if (outcomes.All.Any(finding => finding.Rule.Rank is OutcomeRank.Halt)) return [];
         StageStalls[] all = [.. result.Samples.SelectMany(StageStalls.Find)];
-        if (all.Any(stage => stage.Each.Any(stall => stall.IsOpen))) return [];
+        if (all.Any(stage => stage.IsOpen)) return [];
         if (all is [] || !result.Samples.All(sample => sample.Runs.All(StageStalls.CanShow))) return ["no run halted"];
         string[] ended = !hasToldStall || all.All(stage => stage.IsPlanned) ? [] : ["every stall ended"];
         bool stopsFinalization = all.Any(stage => stage.Stage is StalledStage.Finalization);

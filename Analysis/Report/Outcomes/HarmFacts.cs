@@ -167,7 +167,13 @@ internal sealed class HarmFacts(Outcomes outcomes)
             Count = stalls.Count,
             Runs = NameRuns(stalls.Count, countsAll: result.AsksVerdict),
             Cause = stalls.IsPlanned ? "" : CauseText.InGeneral(stalls.Longest) ?? "",
-            Sequel = stalls.IsPlanned ? ", as planned" : stalls.Longest.IsOpen ? ", and did not resume" : "",
+            Sequel = stalls switch
+            {
+                { IsPlanned: true } => ", as planned",
+                { Longest.IsOpen: true } => ", and did not resume",
+                { IsOpen: true } => ", and was stalled at the end of a run",
+                _ => "",
+            },
             Metric = stalls.Stage switch
             {
                 StalledStage.Finalization => FinalizedChain.LongestGap.Name,

@@ -48,17 +48,35 @@ internal sealed class MeasureRows(ScenarioResult result)
         foreach (StalledStage stage in StageStalls.Stages)
         {
             if (hasPipeline || stage is StalledStage.Finalization)
-                yield return MakeRow($"Longest stall of {Strings.NameOf(stage)}", stalls[(stage, false)]);
+                yield return MakeRow($"Longest stall of {Strings.NameOf(stage)}", stage, isPlanned: false);
             if (stalls.Contains((stage, true)))
-                yield return MakeRow($"Planned pause of {Strings.NameOf(stage)}", stalls[(stage, true)]);
+                yield return MakeRow($"Planned pause of {Strings.NameOf(stage)}", stage, isPlanned: true);
         }
     }
 
-    private OutcomeRow MakeRow(string label, IEnumerable<StageStalls> each) => new(label,
-        each.ToDictionary(stage => stage.Sample.Scope, stage => OutcomeCell.Of(stage.Size, stage.Longest.Run.Key,
-            StageStalls.NameEvent(stage.Stage, stage.IsPlanned),
-            stage.Count.Share < 1 ? Invariant($" ({stage.Count.Runs} of {stage.Count.OfRuns})") : "")),
-        scope => HoldsInAll(scope, StageStalls.CanShow) ? SymptomText.None : OutcomeRows.Unknown);
+    private OutcomeRow MakeRow(string label, StalledStage stage, bool isPlanned) => new(label,
+        stalls[(stage, isPlanned)].ToDictionary(each => each.Sample.Scope, each => OutcomeCell.Of(each.Size,
+            each.Longest.Run.Key,
+            each.Count.Share < 1 ? Invariant($" ({each.Count.Runs} of {each.Count.OfRuns})") : "")),
+        scope => DescribeAbsence(scope, stage, isPlanned));
+
+    /// <summary>Runs record a short stall under one stage, although it may have stopped others.</summary>
+    private string DescribeAbsence(FindingScope scope, StalledStage stage, bool isPlanned)
+    {
+        if (!HoldsInAll(scope, StageStalls.CanShow)) return OutcomeRows.Unknown;
+        return stage switch
+        {
+            // Only a finalized block seals another.
+            StalledStage.Sealing when Has(StalledStage.Finalization) => "as finalization",
+
+            // Execution needs new blocks, but no finalized ones. And one diverged node may execute through a pause.
+            StalledStage.Execution when Has(isPlanned ? StalledStage.Sealing : StalledStage.Finalization) =>
+                OutcomeRows.Unknown,
+            _ => SymptomText.None,
+        };
+
+        bool Has(StalledStage other) => stalls[(other, isPlanned)].Any(each => each.Sample.Scope == scope);
+    }
 
     private IEnumerable<OutcomeRow> ListTransactions()
     {

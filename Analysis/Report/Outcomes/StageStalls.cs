@@ -22,6 +22,10 @@ internal sealed record StageStalls(ScopedRuns Sample, StalledStage Stage, bool I
     /// <summary>Whether the longest is neither a halt, nor the effect of another stage's stall.</summary>
     public bool HasOwnCause => RunStalls.Told(Longest.Run, IsPlanned).Contains(Longest);
 
+    /// <summary>Whether some run ended during one of them, which need not be its longest.</summary>
+    public bool IsOpen => Each.SelectMany(longest => List(longest.Run))
+        .Any(stall => stall.IsOpen && (stall.Stage, stall.IsPlanned) == (Stage, IsPlanned));
+
     /// <summary>Those of each stage that has any.</summary>
     public static IEnumerable<StageStalls> Find(ScopedRuns sample) =>
         from run in sample.Runs

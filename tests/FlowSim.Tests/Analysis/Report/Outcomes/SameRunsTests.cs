@@ -81,4 +81,23 @@ public sealed class SameRunsTests
         Assert.That(answer.CellsOf("Longest stall of finalization").Values.First(), Does.Match(@"^6\d s$"));
         Assert.That(answer.Problems!.Rows.Select(row => row.Label), Has.None.Match(@"\d(?<!p99|p9)"));
     }
+
+    [Test]
+    public void A_short_stall_of_finalization_does_not_leave_later_stages_healthy()
+    {
+        PageAnswer answer = Simulate.Yaml("""
+            format: 2
+            scenarios:
+              - name: s
+                question: What happens without a quorum?
+                profile: mainnet-2026
+                nodes: { consensus: 4, collection: 1, execution: 2, verification: 3, access: 1 }
+                faults: [ { crash: { role: consensus, count: 2 }, during: 20s..50s } ]
+                duration: 90s
+                seeds: [1]
+            """).Scenarios[0].PartsShown();
+
+        Assert.That(answer.CellsOf("Longest stall of sealing").Values, Is.EqualTo(["as finalization", "none"]));
+        Assert.That(answer.CellsOf("Longest stall of execution").Values, Is.EqualTo(["unknown", "none"]));
+    }
 }
