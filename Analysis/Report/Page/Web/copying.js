@@ -34,7 +34,7 @@ const copyButton = (kind, title, textOf) => {
   return made;
 };
 
-/** Nothing for a scenario that an earlier release wrote into the report. @param {Scenario} scenario */
+/** Nothing for a scenario that the report keeps without its Markdown. @param {Scenario} scenario */
 const copyAnswerButton = ({ markdown }) =>
   markdown ? [copyButton('of-answer', 'Copy answer with its tables, as Markdown', () => markdown)] : [];
 

@@ -143,6 +143,6 @@ const readReplayAddress = (scenario, query) => {
   Object.assign(state, Object.fromEntries([
     ...replayTexts.map(name => [name, fields[name]]), ...replayNumbers.map(name => [name, readNumber(name)]),
     ...replayObjects.map(name => [name, parseJson(fields[name])]),
-    // The links of earlier releases name no list.
+    // A link that names only a node opens its history.
     ['aside', fields.aside ?? (node && 'node')], ['at', readNumber('t')]]));
 };

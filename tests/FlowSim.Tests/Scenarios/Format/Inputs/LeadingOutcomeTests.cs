@@ -26,7 +26,8 @@ public sealed class LeadingOutcomeTests
         (string[] answer, _, double[] drawn) =
             Run($"faults: [{Crash}], duration: 90s, may-halt: true, sweep: {{ crash.share: [60%, 0%, 40%] }}");
 
-        Assert.That(answer[0], Does.StartWith("Finalization halted").And.Contain("at 2 of 5 offline nodes (40%) and above"));
+        Assert.That(answer[0],
+            Does.StartWith("Finalization halted").And.Contain("at 2 of 5 offline nodes (40%) and above"));
         Assert.That(drawn, Is.EqualTo([0, 100, 100]));
     }
 
