@@ -1,0 +1,86 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>Gives a result its subject: that of its kind of study, or else the one that was planned.</summary>
+internal static class AnswerSubjects
+{
+    public static AnswerSubject Of(ScenarioResult result) => result switch
+    {
+        { RareCause: not null } => AnswerSubject.RareCause,
+        { Limitations: not null } => AnswerSubject.Orderings,
+        { Map: not null } => AnswerSubject.Map,
+        { Tune: not null } => AnswerSubject.Tune,
+        { Sensitivity: not null } => AnswerSubject.Sensitivity,
+        { Robustness: not null } => AnswerSubject.Robustness,
+        { Divergence: { } rates, IsOfCells: false, IsOfSearch: false } => OfUpgrade(result, rates),
+        { Divergence: { } rates, IsOfCells: true } => HasOnlyImpact(rates) ? AnswerSubject.Impact : AnswerSubject.Risk,
+        { Estimates.Count: 0 } => AnswerSubject.Scores,
+        _ => AnswerSubject.Metrics,
+    };
+
+    extension(ScenarioResult result)
+    {
+        /// <summary>Whether its sets are the cells of a map or grid, which are not compared with each other.</summary>
+        public bool IsOfCells => result.PlannedSubject is AnswerSubject.Map or AnswerSubject.Scores;
+
+        /// <summary>Whether it is of <c>tune</c>, even if too few runs have a result for any advice.</summary>
+        public bool IsOfSearch => result is { Tune: not null } or { PlannedSubject: AnswerSubject.Tune };
+
+        /// <summary>Whether it has the file's own sets and nothing else: no cells, search or model variants.</summary>
+        public bool IsOfSets => result is { IsOfCells: false, IsOfSearch: false, Sensitivity: null, Robustness: null };
+
+        /// <summary>Whether the file asks for a verdict. Without one, the outcomes are its Answer.</summary>
+        public bool AsksVerdict => result.JudgesMetrics || !LatencySubject.DescribesSets(result)
+            || result is { Scoreboard.Count: > 0 } or { RuleRollouts: not null } or { Subject: AnswerSubject.Impact };
+
+        /// <summary>Whether the file names what to judge its sets by: a metric, a limit, or a risk to estimate.
+        /// </summary>
+        public bool JudgesMetrics => result is not { HaltRisk: null, Downtime: null }
+            || (result.NamesMetric && result.Subject is not AnswerSubject.Liveness && !result.IsStory);
+
+        /// <summary>Whether it is one run of an upgrade, and asks only what happens in it.</summary>
+        public bool IsStory => result.Subject is not AnswerSubject.Impact
+            && (result.Subject.IsOfUpgrade() || result.Subject is AnswerSubject.Rollout)
+            && result is { Runs: 1, HaltRisk: null, RuleRollouts: null, Scoreboard.Count: 0, Limits.Count: 0 };
+    }
+
+    /// <summary>Whether the answer tells what an upgrade does to the nodes, and not only how sets perform.</summary>
+    public static bool IsOfUpgrade(this AnswerSubject subject) =>
+        subject is AnswerSubject.Risk or AnswerSubject.Price or AnswerSubject.Liveness or AnswerSubject.Rules
+            or AnswerSubject.Impact;
+
+    /// <summary>Whether the plan lets no node of a study diverge, and its runs confirm that.</summary>
+    public static bool HasNoRisk(ScenarioResult result) =>
+        result is { PlannedSubject: AnswerSubject.Price, Divergence: { } rates } && rates.Arms.All(HasNoRisk);
+
+    /// <summary>Whether the release's impact was measured, and nothing graver happened.</summary>
+    public static bool HasOnlyImpact(DivergenceResult rates) => rates.Arms.Any(arm => arm.Impact?.Measures.Count > 0)
+        && rates.Arms.All(arm => !Diverged(arm) && arm.Halts.Count == 0);
+
+    private static AnswerSubject OfUpgrade(ScenarioResult result, DivergenceResult rates)
+    {
+        // A caller's own result has no plan.
+        bool namesMetric = result is { PrimaryMetrics.Count: > 0, Arms.Count: 0 };
+        AnswerSubject planned = result.PlannedSubject ?? (namesMetric ? AnswerSubject.Metrics : AnswerSubject.Risk);
+        return planned switch
+        {
+            AnswerSubject.Risk when result is not { Decision: null, Curve: null }
+                && result.RankingMetrics.Any(RunPeriods.Has) => planned,
+            AnswerSubject.Risk or AnswerSubject.Price when HasOnlyImpact(rates) => AnswerSubject.Impact,
+            AnswerSubject.Rollout when rates.Arms.Any(Diverged) => AnswerSubject.Risk,
+            // Whole runs mix the times before and after a rollout, which the impact of the release tells apart.
+            AnswerSubject.Rollout when HasOnlyImpact(rates) => AnswerSubject.Impact,
+            AnswerSubject.Price when !HasNoRisk(result) => AnswerSubject.Risk,
+            _ => planned,
+        };
+    }
+
+    private static bool Diverged(DivergenceArm arm) => arm.RunsWithDivergence.Events + arm.NodesOutsideWindow > 0;
+
+    /// <summary>Whether the runs confirm the plan's zero. No plan rules out a halt, by which a study ranks its arms.
+    /// </summary>
+    private static bool HasNoRisk(DivergenceArm arm) => !Diverged(arm) && arm.RunsHarmed + arm.ForkedRuns == 0
+        && arm.Of(Role.Execution)?.ByConstruction is not null;
+}
