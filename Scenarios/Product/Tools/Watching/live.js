@@ -296,17 +296,20 @@ const download = async (route, name, success) => {
 const copyForPrint = () => {
   const frame = /** @type {HTMLIFrameElement} */ (byId('results')), report = frame.contentDocument;
   if (!report) return;
-  frame.classList.add('paper');
-  frame.contentWindow?.dispatchEvent(new Event('beforeprint'));
+  /** @param {boolean} isPaper */
+  const resize = isPaper => {
+    frame.classList.toggle('paper', isPaper);
+    frame.contentWindow?.dispatchEvent(new Event('resize'));
+  };
+  resize(true);
   const copy = /** @type {HTMLElement} */ (report.body.cloneNode(true)), styles = new CSSStyleSheet();
   for (const [i, menu] of report.querySelectorAll('select').entries())
     copy.querySelectorAll('select')[i].selectedIndex = menu.selectedIndex;
   styles.replaceSync(report.querySelector('style')?.textContent ?? '');
   const shadow = byId('printout').shadowRoot ?? byId('printout').attachShadow({ mode: 'open' });
   shadow.adoptedStyleSheets = [styles];
-  shadow.replaceChildren(element('div', { class: report.documentElement.className }, copy));
-  frame.classList.remove('paper');
-  frame.contentWindow?.dispatchEvent(new Event('afterprint'));
+  shadow.replaceChildren(element('div', { class: 'paper' }, copy));
+  resize(false);
 };
 
 addEventListener('beforeprint', copyForPrint);

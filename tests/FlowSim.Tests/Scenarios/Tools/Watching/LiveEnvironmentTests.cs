@@ -138,7 +138,7 @@ public sealed class LiveEnvironmentTests
         (string Old, string New)[] edits =
         [
             ("format: 2", "# saved\nformat: 2"), ("name: slow", "name: slower"), ("name: tiny", "name: tinier"),
-            ("5s..9s", "6s..9s"), ("name: busy, KD: 1", "name: busy, KD: 1, KP: 1.5"),
+            ("5s..9s", "6s..9s"), ("busy, KD: 1", "busy, KP: 1.5, KD: 1"),
         ];
         for (int step = 0; step < 16; step++)
         {
