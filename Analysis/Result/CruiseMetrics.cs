@@ -23,10 +23,12 @@ internal static class CruiseMetrics
 
     /// <summary>Whether a result's charts show the schedule: it compares cruise control, or the schedule decides.
     /// </summary>
-    public static bool ShowsSchedule(ScenarioResult result) => result.IsOfCruiseControl || result.Decides.Any(metric =>
-        Recovery.Has(metric) || ScheduleDrift.Has(metric)
+    public static bool ShowsSchedule(ScenarioResult result) =>
+        result.IsOfCruiseControl || result.Decides.Any(IsOfSchedule);
+
+    public static bool IsOfSchedule(string metric) => Recovery.Has(metric) || ScheduleDrift.Has(metric)
         || metric.Contains("epoch-end-error", StringComparison.Ordinal)
-        || metric.StartsWith("controller-error", StringComparison.Ordinal));
+        || metric.StartsWith("controller-error", StringComparison.Ordinal);
 
     /// <summary>Whether to cite a gain before larger ones. The base case is the usual state.</summary>
     public static bool Leads(Contrast gain) => gain.Condition is JudgedThere.Calm;

@@ -30,6 +30,7 @@ internal static class TopicCatalogue
             LowestCellText.Of(result),
             SeedsText.Of(result),
             DescribeStudy(result, marked),
+            SweepOpening.WeighLeaders(result),
             UpgradeEvidence.Of(result),
             ExpectationText.Of(result),
             SymptomClaims.Of(result),

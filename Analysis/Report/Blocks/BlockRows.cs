@@ -113,7 +113,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     {
         if (change is null) return row;
         if (!AreLevels) row = row with { Verdict = ContrastText.Word(change) };
-        if (row.Tone is Tone.Plain) row = row with { Tone = ContrastText.ToneOf(change) };
+        if (!AreLevels && row.Tone is Tone.Plain) row = row with { Tone = ContrastText.ToneOf(change) };
         if (!HasChange(row, change)) return row;
         return With(row, isInPercent ? PairedChange.Relative(change) : PairedChange.Absolute(Shown(change)));
     }

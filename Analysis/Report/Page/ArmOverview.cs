@@ -61,7 +61,7 @@ internal sealed class ArmOverview(ScenarioResult result)
             IEnumerable<ChartRow> rows =
                 own.Select((arm, i) => values.RowOf(i, arm.Set, condition) with { Label = Marked(arm.Series, arm) });
             return new Intervals(values.Called, $"{MetricFormatter.Capitalized(values.Called)}: {values.Summary}",
-                [.. own.Select(arm => Series.OfLine(result, arm.Set, arm.Series))],
+                [.. own.Select(arm => Series.OfSet(result, arm.Set, arm.Series))],
                 [all with { Rows = [.. rows], Spans = [0, all.Extent.Max()] }]);
         }
     }

@@ -67,11 +67,12 @@ internal static class DifferenceChart
             Set = change.Set,
             Scenario = own.Marks[0].Scenario,
         };
-        bool isGain = ContrastText.ToneOf(change) is Tone.Good && result.MayBeBest(change.Set);
+        Tone tone = ContrastText.ToneOf(change);
+        bool isFlawed = !result.MayBeBest(change.Set) || own.Problems is not "";
         return new ChartRow(own.Label, figure.Cell.Text, figure.IsUnknown ? [] : [mark])
         {
             Badge = verdict,
-            Tone = isGain && own.Problems is "" ? Tone.Good : Tone.Plain,
+            Tone = tone is Tone.Good && isFlawed ? Tone.Plain : tone,
         }.With(own.Problems);
     }
 }

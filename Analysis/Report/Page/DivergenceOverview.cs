@@ -139,7 +139,8 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     }
 
     private Intervals OfRates(string name, string title, IEnumerable<Facet> facets) =>
-        new(name, title, [.. result.Arms.Select(arm => new Series(arm.Name, 2))], [.. facets]) { IsRates = true };
+        new(name, title, [.. result.Arms.Select(arm => Series.OfSet(whole, arm.Set, arm.Name))], [.. facets])
+        { IsRates = true };
 
     /// <summary>An arm's diverged nodes. A zero comes with any divergence in another role.</summary>
     private ChartRow Nodes(DivergenceArm arm, int index)

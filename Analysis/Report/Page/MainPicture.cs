@@ -27,6 +27,11 @@ internal static class MainPicture
         return (leading is Intervals ? StagesOfOneSet(result) : null) ?? Deciding(leading);
     }
 
+    /// <summary>Whether a chart of some metrics may lead: one of them decides, or the file names none that does.
+    /// </summary>
+    public static bool MayShow(ScenarioResult result, Func<string, bool> isDrawn) =>
+        !result.NamesMetric || result.HasDefaultMetric || result.PrimaryMetrics.Any(isDrawn);
+
     /// <summary>The squares if the gravest outcome is one that they show, and otherwise the wait over time. Null if
     /// the sets' metrics tell them apart, or the runs have no such wait.</summary>
     private static Panel? OfFirstOutcome(ScenarioResult result, RecordedRuns runs)

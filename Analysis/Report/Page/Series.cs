@@ -7,17 +7,17 @@ namespace FlowSim.Analysis.Report.Page;
 /// counts down from -1, the base case, and has shapes that no set has.</param>
 internal sealed record Series(string Name, int Colour)
 {
-    /// <summary>A set, with a number that no other set has.</summary>
-    public static Series OfSet(ScenarioResult result, string set, string name) =>
-        new(name, SetOverview.IndexIn(result.Sets, set));
+    /// <summary>A set. Where a sweep varies several sets or strategies, each keeps its number at all levels.</summary>
+    public static Series OfSet(ScenarioResult result, string set, string name) => new(name, HasLines(result)
+        ? SetOverview.IndexIn(result.Sets.Select(other => LineOf(result, other)).Distinct(), LineOf(result, set))
+        : SetOverview.IndexIn(result.Sets, set));
 
-    /// <summary>The line of a study's sweep that a set is on, for a chart that has each line only once.</summary>
-    public static Series OfLine(ScenarioResult result, string set, string name)
+    /// <summary>The line of a sweep that a set is on.</summary>
+    /// <param name="index">Its place among the lines; null for the only one.</param>
+    public static Series OfLine(ScenarioResult result, string set, string name, int? index)
     {
-        StudyArm? arm = result.Arms.FirstOrDefault(one => one.Set == set);
-        if (arm is not { Factors.Count: > 0 }) return OfSet(result, set, name);
-        IEnumerable<string> lines = result.Arms.Select(one => one.Series).Distinct();
-        return new Series(name, 1 + SetOverview.IndexIn(lines, arm.Series));
+        if (HasLines(result)) return OfSet(result, set, name);
+        return index is { } line ? OfOther(result, name, line) : OfBaseCase(name);
     }
 
     /// <summary>Estimates under the scenario's own assumptions, whose rows say what they are.</summary>
@@ -34,4 +34,13 @@ internal sealed record Series(string Name, int Colour)
     public static string LabelOf(ScenarioResult result, string set) =>
         (result.Arms.FirstOrDefault(arm => arm.Set == set)?.Label ?? set)
         + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo);
+
+    private static bool HasLines(ScenarioResult result) => result.Arms.Any(arm => arm.Factors.Count > 0)
+        ? result.Arms.Any(arm => arm.Series != result.Arms[0].Series)
+        : result.Levels.Where(pair => pair.Level.Kind is FactorKind.Series).DistinctBy(pair => pair.Level.Text)
+            .Skip(1).Any();
+
+    private static string LineOf(ScenarioResult result, string set) =>
+        result.Arms.FirstOrDefault(arm => arm.Set == set)?.Series
+        ?? result.LevelsOf(set).FirstOrDefault(level => level.Kind is FactorKind.Series)?.Text ?? set;
 }

@@ -13,6 +13,9 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
 
     private readonly string[] series = [.. arms.Select(arm => arm.Series).Distinct()];
 
+    private readonly ILookup<(string, string), BoundResult> limits = result.Bounds
+        .Where(bound => bound.Key is BoundKey.Limits).ToLookup(bound => (bound.Set, bound.Condition));
+
     /// <summary>A chart for each of some metrics; none without a sweep.</summary>
     public static Curves[] Of(ScenarioResult result, JudgedStudy? judged, IEnumerable<string> metrics) =>
         Along(result) is not { } sweep ? [] :
@@ -86,12 +89,11 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
         { Levels = [.. arms.Select(arm => arm.Factors[0])] };
     }
 
-    /// <summary>Outside an upgrade study, each point of a line is a set with a marker of its own.</summary>
     private Series SeriesOf(string name, int line)
     {
         string first = arms.First(arm => arm.Series == name).Set;
         if (!IsInFlowGo(name)) name = (name + ArmLabels.NotInFlowGo).Trim();
-        return result.Arms.Count > 0 ? Series.OfLine(result, first, name) : Series.OfOther(result, name, line);
+        return Series.OfLine(result, first, name, series is [_] ? null : line);
     }
 
     private bool IsInFlowGo(string line) => arms.Any(arm => arm.IsInFlowGo && arm.Series == line);
@@ -107,7 +109,9 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
         return facet with
         {
             Title = string.Join(", ", names.Where(name => name.Length > 0)),
-            Notes = [.. points.SelectMany(one => Remarks(one.Arm, one.Row), (one, text) => (one.Arm, Text: text))
+            Notes = [.. points
+                .SelectMany(one => Remarks(one.Arm, one.Row).Concat(LimitVerdicts(one.Arm.Set, condition, facet)),
+                    (one, text) => (one.Arm, Text: text))
                 .GroupBy(one => one.Text, one => one.Arm)
                 .Select(same => $"{same.Key}: {string.Join("; ", NamesOf(same, panel))}")],
         };
@@ -120,6 +124,14 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
         if (row.Text is DivergenceRows.Zero) yield return $"0 {DivergenceRows.ByConstruction}";
         if (!arm.IsInFlowGo && IsInFlowGo(arm.Series)) yield return "not in flow-go";
     }
+
+    /// <summary>The limits on other metrics that a point does not meet. Without them, it might look best.</summary>
+    private IEnumerable<string> LimitVerdicts(string set, string condition, Facet facet) =>
+        from bound in limits[(set, condition)]
+        where bound.Verdict is not BoundVerdict.Met && bound.Metric != facet.Metric
+        group bound.Verdict by result.Labelled(bound.Metric).Called into verdicts
+        let words = verdicts.Contains(BoundVerdict.Missed) ? BlockRows.LimitBroken : BlockRows.LimitOpen
+        select $"{words} on {verdicts.Key}";
 
     /// <summary>Names some points. A whole line has just its name.</summary>
     private static IEnumerable<string> NamesOf(IEnumerable<StudyArm> some, StudyArm[] panel)

@@ -7,7 +7,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Page;
 
-/// <summary>Chooses the main picture of a sweep: what its Answer opens with, against the factor.</summary>
+/// <summary>Chooses the main picture of a sweep: what decides, against the factor.</summary>
 internal static class SweepPicture
 {
     /// <summary>Null unless some factor is a number, and something that was measured can be drawn.</summary>
@@ -15,7 +15,10 @@ internal static class SweepPicture
     public static Panel? Choose(ScenarioResult result, JudgedStudy? judged, Curves[] curves)
     {
         if (curves is [] || !result.Levels.Any(one => one.Level.IsNumber)) return null;
-        if (new LimitRange(result) is { Applies: true, Binding: var limit })
+        // Limits decide unless they leave several sets for a named metric to rank.
+        bool isRanked = result is { NamesMetric: true, HasDefaultMetric: false, Curve: null, Decision: { } decision }
+            && decision.Ranking.Count(set => set.IsEligible) > 1;
+        if (!isRanked && new LimitRange(result) is { Applies: true, Binding: var limit })
         {
             // A limit on a difference is no range of the values themselves.
             if (limit.Than is not null && LimitChart.Of(result, judged, result.Sets) is { } differences)

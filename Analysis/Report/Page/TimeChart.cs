@@ -22,11 +22,11 @@ internal sealed record TimeCharts(string Name, string Title, IReadOnlyList<TimeC
         string name = result.Conditions.Count > 1 ? MetricFormatter.Heading(condition) : "";
         return groups.Select((some, i) => draw([.. all.Intersect(some)]) with
         {
-            Name = groups is [_] ? name : $"{name}, {Part(MostSets * i, some.Length)}".TrimStart(',', ' '),
+            Name = groups is [_] ? name : $"{name}, {Part(i, some.Length)}".TrimStart(',', ' '),
         });
 
-        string Part(int before, int count) =>
-            FormattableString.Invariant($"sets {before + 1} to {before + count} of {all.Length}");
+        string Part(int index, int count) =>
+            FormattableString.Invariant($"{count} of {all.Length} sets (part {index + 1})");
     }
 }
 

@@ -52,9 +52,13 @@ internal static class ContrastText
         : judged.IsDiluted ? "unequal periods"
         : Verdict(Contrast.WithBaseline(metric, judged));
 
-    /// <summary>Red is for problems, and a worse value alone is none.</summary>
-    public static Tone ToneOf(Contrast? contrast) =>
-        contrast is not null && AsWorded(contrast).Verdict is Claim.Better ? Tone.Good : Tone.Plain;
+    /// <summary>A worse value stands out as much as a better one, but red is for problems.</summary>
+    public static Tone ToneOf(Contrast? contrast) => (contrast is null ? null : AsWorded(contrast))?.Verdict switch
+    {
+        Claim.Better => Tone.Good,
+        Claim.Worse => Tone.Strong,
+        _ => Tone.Plain,
+    };
 
     public static string Called(Contrast contrast) => MetricCatalogue.Named(contrast.Metric).Called;
 

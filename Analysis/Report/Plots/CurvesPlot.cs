@@ -116,7 +116,7 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartPicture
             if (levels.Stops[point.Level].Value is null) continue;
             var earlier = points.Where(one => one.Mark.Series == point.Mark.Series && one.Level < point.Level);
             foreach (var before in earlier.TakeLast(1))
-                canvas.Line(before.X, before.Y, point.X, point.Y, color, 3);
+                canvas.Curve([(before.X, before.Y), (point.X, point.Y)], chart.Series[point.Mark.Series].Colour);
         }
 
         PointLabels labels = new(canvas, x, y, [.. points.Select(point => (point.X, point.Y))]);
@@ -132,9 +132,9 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartPicture
         }
 
         if (!HasOnePanel) return;
-        int[] lines = [.. chart.Series.Select((_, series) => labels.Avoid(
-            [.. points.Where(point => point.Mark.Series == series).Select(point => (point.X, point.Y))]))];
-        foreach ((Series series, int line) in chart.Series.Zip(lines))
-            labels.Write([Described(series.Name)], line, PlotCanvas.ColorOf(series.Colour));
+        for (int series = 0; series < chart.Series.Count; series++)
+            labels.Avoid([.. points.Where(point => point.Mark.Series == series).Select(point => (point.X, point.Y))]);
+        labels.WriteOnLines([.. chart.Series.Select(series =>
+            ((string[])[Described(series.Name)], PlotCanvas.ColorOf(series.Colour)))]);
     }
 }

@@ -31,8 +31,8 @@ internal sealed record DistributionPlot(Distribution Chart) : ChartPicture
                 canvas.Mark(at.X, at.Y, series.Colour);
         }
 
-        foreach ((int i, Series series) in Chart.Curves.Select(curve => curve.Series).Index())
-            labels.Write([Described(series.Name)], i, PlotCanvas.ColorOf(series.Colour));
+        labels.WriteOnLines([.. Chart.Curves.Select(curve =>
+            ((string[])[Described(curve.Series.Name)], PlotCanvas.ColorOf(curve.Series.Colour)))]);
         return end + 8;
     }
 }

@@ -30,37 +30,36 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
         drawn.Add(new Place(across - 4, toUp - 4, toAcross - across + 8, up - toUp + 8));
     }
 
-    /// <summary>Notes a line that later labels keep clear of if they can, and returns its index.</summary>
-    public int Avoid((double X, double Y)[] corners)
+    /// <summary>Notes a line that later labels keep clear of if they can.</summary>
+    public void Avoid((double X, double Y)[] corners)
     {
         lines.Add([.. Sampled(corners)]);
         drawn.AddRange(lines[^1].Select(point => new Place(point.X - 2, point.Y - 2, 4, 4)));
-        return lines.Count - 1;
     }
 
-    /// <summary>The point at which a line is furthest from the other lines.</summary>
-    public (double X, double Y) ClearestPoint(int line)
+    /// <summary>Labels the lines. From top to bottom, the labels have the order of the lines' mean heights.</summary>
+    /// <param name="names">One for each avoided line; without rows, it gets no label.</param>
+    public void WriteOnLines(IReadOnlyList<(IReadOnlyList<string> Rows, Color Color)> names)
     {
-        (double X, double Y)[] others = [.. lines.Where((_, i) => i != line).SelectMany(one => one)];
-        // Beyond some distance, the middle of the line is the better place.
-        return lines[line].Index().MaxBy(one => (Math.Min(3 * Clear, Distance(one.Item)),
-            -Math.Abs(one.Index - lines[line].Length / 2))).Item;
-
-        double Distance((double X, double Y) point) => others.Select(other =>
-            double.Hypot(other.X - point.X, other.Y - point.Y)).DefaultIfEmpty(double.MaxValue).Min();
-    }
-
-    /// <summary>Labels a line at its clearest point.</summary>
-    public void Write(IEnumerable<string> rows, int line, Color color)
-    {
-        if (lines[line] is []) return;
-        (double across, double up) = ClearestPoint(line);
-        Write(rows, across, up, color);
+        int[] order = [.. Enumerable.Range(0, names.Count)
+            .Where(line => names[line].Rows.Any(row => row is not "") && lines[line] is not [])
+            .OrderBy(line => Sampled([(x.From, 0), (x.To, 0)]).Sum(column => HeightAt(line, column.X)))];
+        double step = Math.Min(PlotCanvas.LineHeight, (y.From - y.To) / (order.Length + 1)), highest = y.To;
+        foreach ((int rank, int line) in order.Index())
+        {
+            // Each label leaves room for those below it.
+            double below = order[rank..].Sum(other => PlotCanvas.LineHeight * names[other].Rows.Count);
+            (double, double) band = (highest, Math.Max(highest + step, y.From - below + step / 2));
+            (double across, double up) = ClearestPoint(line, order, band);
+            Write(names[line].Rows, across, up, names[line].Color, band);
+            highest = labels[^1].Middle + step;
+        }
     }
 
     public void Write(string text, double across, double up, Color color) => Write([text], across, up, color);
 
-    public void Write(IEnumerable<string> rows, double across, double up, Color color)
+    /// <param name="band">The least and the greatest height of its centre; null for any.</param>
+    public void Write(IEnumerable<string> rows, double across, double up, Color color, (double, double)? band = null)
     {
         double most = Math.Min(MostWidth, 0.6 * (x.To - x.From));
         string[][] layouts = [.. ((double[])[most, Math.Min(most, NarrowWidth)])
@@ -70,7 +69,7 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
 
         // A wrapped label may fit nearer to its point, but is a little harder to read.
         (string[] wrapped, (Place place, _)) = layouts
-            .Select(layout => (Rows: layout, Found: Choose(across, up, layout)))
+            .Select(layout => (Rows: layout, Found: Choose(across, up, layout, band ?? (y.To, y.From))))
             .MinBy(one => one.Found.Cost + Detour * one.Rows.Length);
         (double toX, double toY) = place.NearestTo(across, up);
         // The gap keeps two labels from reading as one.
@@ -91,6 +90,26 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
         labels.Add(place);
         canvas.Write([text], place.Left + Clear, top, Alignment.UpperLeft, color);
     }
+
+    private double HeightAt(int line, double across) => lines[line].MinBy(point => Math.Abs(point.X - across)).Y;
+
+    /// <summary>Where a line is furthest from the others and nearest to a band; beyond some distance, nearest to its
+    /// middle. Where it has crossed a line, its label would seem to be that one's.</summary>
+    private (double X, double Y) ClearestPoint(int line, int[] order, (double Highest, double Lowest) band)
+    {
+        (double X, double Y)[] others = [.. lines.Where((_, i) => i != line).SelectMany(one => one)];
+        int rank = Array.IndexOf(order, line);
+        return lines[line].Index()
+            .MaxBy(sample => (Merit(sample.Item), -Math.Abs(sample.Index - lines[line].Length / 2))).Item;
+
+        double Merit((double X, double Y) point) =>
+            others.Select(other => double.Hypot(other.X - point.X, other.Y - point.Y)).Append(3 * Clear).Min()
+            - Outside(point.Y, band) / 4
+            - 3 * Clear * order.Where((other, i) => (i - rank) * (HeightAt(other, point.X) - point.Y) < 0).Count();
+    }
+
+    private static double Outside(double height, (double Highest, double Lowest) band) =>
+        Math.Max(0, Math.Max(band.Highest - height, height - band.Lowest));
 
     private static IEnumerable<(double X, double Y)> Sampled((double X, double Y)[] corners)
     {
@@ -115,7 +134,7 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
 
     /// <summary>The free place that costs least: in distance, in covered lines, and in what its leader line
     /// crosses. If none is free, it is the nearest.</summary>
-    private (Place Place, double Cost) Choose(double across, double up, string[] rows)
+    private (Place Place, double Cost) Choose(double across, double up, string[] rows, (double, double) band)
     {
         (Place Place, double Distance)[] places =
             [.. Around(across, up, rows.Max(PlotCanvas.WidthOf), rows.Length * PlotCanvas.LineHeight)];
@@ -124,7 +143,7 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
         foreach ((Place place, double distance) in places.TakeWhile(one => one.Distance < least))
         {
             if (place.Overlaps(point) || taken.Exists(place.Overlaps) || labels.Exists(place.Overlaps)) continue;
-            double cost = distance + Detour * drawn.Count(place.Overlaps);
+            double cost = distance + Detour * (drawn.Count(place.Overlaps) + 10 * Outside(place.Middle, band));
             if (cost >= least) continue;
             Place[] leader = [.. Sampled([(across, up), place.NearestTo(across, up)]).Skip(1)
                 .Select(at => new Place(at.X - 1, at.Y - 4, 2, 8))];
@@ -137,6 +156,8 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
 
     private sealed record Place(double Left, double Top, double Width, double Height)
     {
+        public double Middle => Top + Height / 2;
+
         public bool Overlaps(Place other) => Left < other.Left + other.Width + 3 && other.Left < Left + Width + 3
             && Top < other.Top + other.Height && other.Top < Top + Height;
 

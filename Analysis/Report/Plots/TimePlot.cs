@@ -46,7 +46,7 @@ internal sealed record TimePlot(string Title, params IReadOnlyList<TimeChart> Ch
             labels.Write(callout.Rows, across, up, InkOf(callout.Pen));
         }
 
-        foreach ((int i, TimeLine line) in chart.Lines.Index()) labels.Write(line.Label, i, InkOf(line.Pen));
+        labels.WriteOnLines([.. chart.Lines.Select(line => (line.Label, InkOf(line.Pen)))]);
         foreach (TimeBand band in chart.Bands) labels.Avoid([(x.At(band.From), y.To), (x.At(band.From), y.From)]);
         foreach (TimeBand band in chart.Bands.DistinctBy(one => one.Label))
             labels.Write(band.Label, x.At((band.From + band.Until) / 2), y.To + 8, NodeGlyphs.Warn);

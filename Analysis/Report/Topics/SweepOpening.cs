@@ -10,20 +10,19 @@ internal static class SweepOpening
     {
         LimitRange range = new(result);
         if (!range.Applies) return null;
-        IEnumerable<Prose?> costs = (result.Sweep?.Thresholds ?? []).Select(new DrawbackSummary(result).AtThreshold);
-        return new Claims { Verdict = [Prose.Join("\n", costs.OfType<Prose>().Prepend(range.Text()))] };
+        IEnumerable<Prose> costs = Costs(result, isOfLeaders: false);
+        return new Claims { Verdict = [Prose.Join("\n", costs.Prepend(range.Text()))] };
     }
+
+    /// <summary>The costs of a threshold that also leads. They follow the verdict and its gains.</summary>
+    public static Claims? WeighLeaders(ScenarioResult result) =>
+        new LimitRange(result).Applies ? new Claims { Evidence = [.. Costs(result, isOfLeaders: true)] } : null;
 
     /// <summary>Null unless a leading value of a parameter is the lowest or the highest.</summary>
     public static string? RangeEnd(ScenarioResult result, Decision decision)
     {
         if (result.Sweep is not { } sweep) return null;
-        string[] best = decision.Outcome switch
-        {
-            DecisionOutcome.Winner => [.. decision.Best],
-            DecisionOutcome.Inconclusive when decision.Standing.Candidate is { } candidate => [candidate],
-            _ => [],
-        };
+        string[] best = Leaders(decision);
         bool isLowest = best.Contains(sweep.Sets[0]), isHighest = best.Contains(sweep.Sets[^1]);
         // If both ends are best, the values between them tie as well.
         if (isLowest == isHighest) return null;
@@ -31,4 +30,18 @@ internal static class SweepOpening
         string value = new ReadoutNames(result, isMarked: false).Set(set);
         return $"The leading value, {value}, is at the end of the range: no {side} one was tried.";
     }
+
+    private static IEnumerable<Prose> Costs(ScenarioResult result, bool isOfLeaders)
+    {
+        string[] leaders = result is { HasDefaultMetric: false, Decision: { } decision } ? Leaders(decision) : [];
+        return (result.Sweep?.Thresholds ?? []).Where(set => leaders.Contains(set) == isOfLeaders)
+            .Select(new DrawbackSummary(result).AtThreshold).OfType<Prose>();
+    }
+
+    private static string[] Leaders(Decision decision) => decision.Outcome switch
+    {
+        DecisionOutcome.Winner => [.. decision.Best],
+        DecisionOutcome.Inconclusive when decision.Standing.Candidate is { } candidate => [candidate],
+        _ => [],
+    };
 }

@@ -133,16 +133,16 @@ const mainPicture = scenario => pagesOf(scenario.main ? [scenario.main] : [], sc
  * @param {HTMLElement} start The room counts from the top of this.
  */
 const fitToScreen = (host, draw, start = host) => {
-  const least = 230, room = innerHeight - (start.getBoundingClientRect().top + scrollY) - 8;
+  const least = 230, room = viewHeight() - (start.getBoundingClientRect().top + scrollY) - 8;
   /** @param {number} height */
   const drawAt = height => {
     host.style.setProperty('--room', `${Math.max(least, Math.floor(height))}px`);
     host.replaceChildren();
     draw();
   };
-  // A phone scrolls anyway, and on paper the height of the screen means nothing.
-  if (isNarrow() || matchMedia('print').matches) {
-    drawAt(isNarrow() ? 340 : 290);
+  // A phone scrolls anyway.
+  if (isNarrow()) {
+    drawAt(340);
     return;
   }
   const wanted = Math.min(room - 20, Math.max(480, 0.8 * host.clientWidth));
@@ -182,7 +182,7 @@ const arrangeLead = (host, lead, words, drawPicture) => {
   putBack(0);
   if (!hasRoom) {
     lead.classList.replace('even', 'above');
-    if (words.offsetHeight > 0.3 * innerHeight) lead.classList.remove('above');
+    if (words.offsetHeight > 0.3 * viewHeight()) lead.classList.remove('above');
   }
   const bottom = drawPicture();
   if (lead.classList.contains('above')) return;

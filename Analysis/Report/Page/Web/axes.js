@@ -76,7 +76,7 @@ const fitted = (attributes, text, width, size = 14, isBold = false) => {
 };
 
 /** Whether cards are stacked, as on a phone. */
-const isNarrow = () => matchMedia('screen and (max-width: 760px)').matches;
+const isNarrow = () => !isOnPaper() && matchMedia('screen and (max-width: 760px)').matches;
 
 /**
  * Clears a card, puts the controls on top, and returns the space left for the chart.

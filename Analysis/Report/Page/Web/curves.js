@@ -44,9 +44,8 @@ kinds.curves = (panel, scenario) => {
   const lineLabels = (points, x, y) => {
     const lines = panel.series.map((_, i) => points.filter(point => point.mark.series === i)
       .map(point => /** @type {Pixel} */ ([point.x, y.at(point.mark.value)])));
-    const labels = labeller(x, y, lines, lines.flat());
-    return panel.series.flatMap(({ name, colour }, i) =>
-      labels.onLine(name ? labelRows(described(scenario, name, 240)) : [], i, colourClass(colour)));
+    return labeller(x, y, lines, lines.flat()).onLines(panel.series.map(({ name, colour }) =>
+      ({ rows: name ? labelRows(described(scenario, name, 240)) : [], style: colourClass(colour) })));
   };
 
   /**
@@ -56,7 +55,9 @@ kinds.curves = (panel, scenario) => {
    */
   const drawFacet = (facet, { from, to, top, bottom: foot }) => {
     const bottom = foot - textLine * (labelRowsIn(to - from) - 1);
-    const y = scaleOf([0, ...values.some(one => one !== 0) ? values : [1]], bottom - 7, top + titleHeight + 7, 0);
+    // The highest line's label needs room above it.
+    const y = scaleOf([0, ...values.some(one => one !== 0) ? values : [1]], bottom - 7, top + titleHeight + 7,
+      hasOneFacet && panel.series.length > 1 ? 0.1 : 0);
     const step = (to - from) / panel.stops.length, aside = Math.min(12, step * 0.7 / panel.series.length);
     /** @param {number} place */
     const xOf = place => from + (place + 0.5) * step;

@@ -12,9 +12,6 @@
 kinds.distribution = (panel, scenario) => {
   const left = 50, right = 12;
 
-  /** @param {number} colour */
-  const dash = colour => ['6 4', 'none', '2 3', '10 3 2 3', '12 5'][Math.abs(colour) % 5];
-
   /** @param {number[]} seconds */
   const isCut = seconds => seconds.length > 0 && seconds.length < panel.shares.length;
 
@@ -32,8 +29,7 @@ kinds.distribution = (panel, scenario) => {
       xAxis(x, y.to, bottom, 'finality latency (s)', width));
     for (const { series, seconds } of drawn) {
       const points = seconds.map((value, i) => ({ value, percent: Math.round(1000 * panel.shares[i]) / 10 }));
-      chart.append(shape('path',
-        { class: `curve ${colourClass(series.colour)}`, 'stroke-dasharray': dash(series.colour),
+      chart.append(shape('path', { class: `curve ${colourClass(series.colour)}`,
         d: `M${points.map(point => `${x.at(point.value)} ${y.at(point.percent)}`).join('L')}` }));
       for (const { value, percent } of points.filter(point => [50, 90, 99].includes(point.percent))) {
         const story = `${series.name}: p${percent} finality latency is ${number(value)} s.`;
@@ -44,9 +40,8 @@ kinds.distribution = (panel, scenario) => {
     }
     const labels = labeller(x, y,
       drawn.map(({ seconds }) => seconds.map((value, i) => [x.at(value), y.at(100 * panel.shares[i])])));
-    chart.append(...drawn.flatMap(({ series, seconds }, i) => labels.onLine(
-      [...labelRows(described(scenario, series.name, 240)), ...isCut(seconds) ? ['censored'] : []], i,
-      colourClass(series.colour))));
+    chart.append(...labels.onLines(drawn.map(({ series, seconds }) => ({ style: colourClass(series.colour),
+      rows: [...labelRows(described(scenario, series.name, 240)), ...isCut(seconds) ? ['censored'] : []] }))));
     host.append(chart);
   };
 

@@ -61,7 +61,7 @@ const unbroken = text => text.split(/(\d+ of \d+|[-+]?\d[\d.,]* (?:s|ms|pp|h|min
   .map((part, i) => i % 2 === 1 && part.length < 28 ? element('span', { class: 'whole' }, part) : part);
 
 /** The class of a `Tone`. @param {number} tone @returns {ToneClass} */
-const toneOf = tone => tone === 1 ? 'good' : tone === 2 ? 'bad' : '';
+const toneOf = tone => /** @type {const} */ (['', 'good', 'bad', 'worse'])[tone] ?? '';
 
 /** @typedef {{ text: string, tone: number, rank?: string, problems?: string }} SetBadge Old ones have only a text. */
 
@@ -74,22 +74,27 @@ const badgeOf = ({ text, tone, rank = text, problems = '' }) => [
 const setColours = ['set-1', 'set-2', 'set-3', 'set-4', 'set-5', 'set-6', 'set-7'],
   otherColours = ['base-case', 'set-4', 'set-5', 'set-6', 'set-7', 'set-3'];
 
-/** The lines' patterns, one for each time that the colours are used up. */
-const linePatterns = ['', ' dashed', ' dotted', ' dash-dotted', ' long-dashed'];
+/** The lines' patterns, as in `SetStyle` in C#. With the colours, they repeat only after 35 sets. */
+const linePatterns = ['solid', 'dashed', 'dotted', 'dash-dotted', 'long-dashed'];
 
-/** The classes of a series. Anything but a set has a negative number. @param {number} colour */
+/** The classes of a series: its colour and dashes. Anything but a set has a negative number. @param {number} colour */
 const colourClass = colour => {
-  if (colour === 0) return 'set-0';
   const colours = colour < 0 ? otherColours : setColours, index = Math.abs(colour) - 1;
-  return colours[index % colours.length] + linePatterns[Math.floor(index / colours.length) % linePatterns.length];
+  const pattern = linePatterns[(colour < 0 ? index : colour) % linePatterns.length];
+  return `${colour === 0 ? 'set-0' : colours[index % colours.length]} ${pattern}`;
 };
 
 /**
- * The class that gives a set the same colour in every chart.
+ * A set's `Series.Colour`. Sets that the scenario lacks, such as those of earlier checks, follow its own.
  * @param {Scenario} scenario
  * @param {string} set
+ * @param {string[]} others
  */
-const colourOf = (scenario, set) => colourClass(Math.max(0, scenario.sets.indexOf(set)));
+const styleOf = ({ sets, colours }, set, others = []) =>
+  colours?.[sets.indexOf(set)] ?? Math.max(0, [...new Set([...sets, ...others])].indexOf(set));
+
+/** @type {(scenario: Scenario, set: string) => string} */
+const colourOf = (scenario, set) => colourClass(styleOf(scenario, set));
 
 /** @param {string} condition */
 const conditionName = condition => condition === 'calm' ? 'base case' : condition;
@@ -113,9 +118,10 @@ const setToggles = scenario => scenario.sets.length <= mostLanes ? [] : scenario
  * @param {Scenario[]} scenarios Those whose sets the captions describe.
  */
 const drawCards = (host, tabs, scenarios = page.scenarios) => {
-  const cards = tabs.map(tab => {
+  const cards = tabs.map((tab, i) => {
     const heading = tab.heading ?? tab.title, plot = element('div', { class: 'plot' });
-    const save = button(() => download(plot, heading),
+    const name = tabs.length > 1 ? `${tab.title} ${i + 1}` : tab.title;
+    const save = button(() => download(plot, name, scenarios),
       { class: 'download', 'aria-label': `Download SVG: ${heading}` }, '↓ SVG');
     host.append(element('section', { class: 'panel card' },
       element('div', { class: 'panel-head' }, element('h2', {}, heading), save), plot));
@@ -132,45 +138,6 @@ const drawCards = (host, tabs, scenarios = page.scenarios) => {
   // Neighbours show a note once. It stays in the others for their downloads.
   const notes = [...host.querySelectorAll('.panel :is(.note, .set-notes)')], texts = notes.map(one => one.textContent);
   if (cards.length > 1) notes.forEach((note, i) => note.toggleAttribute('hidden', texts.indexOf(texts[i]) < i));
-};
-
-/**
- * Downloads a card's chart as a standalone SVG, with its title, caption and on-screen colours.
- * @param {HTMLElement} plot
- * @param {string} title
- */
-const download = (plot, title) => {
-  const chart = /** @type {SVGSVGElement} */ (plot.querySelector('svg.chart'));
-  const copy = /** @type {SVGSVGElement} */ (chart.cloneNode(true)), copies = copy.querySelectorAll('*');
-  const names = ['fill', 'fill-opacity', 'stroke', 'stroke-width', 'stroke-dasharray', 'stroke-linejoin', 'opacity'];
-  const ofText = ['font-size', 'font-weight', 'paint-order'];
-  chart.querySelectorAll('*').forEach((original, i) => {
-    const style = getComputedStyle(original);
-    for (const name of [...names, ...(original instanceof SVGTextContentElement ? ofText : [])])
-      copies[i].setAttribute(name, style.getPropertyValue(name).replace('rgba(0, 0, 0, 0)', 'none'));
-    for (const name of ['class', 'style', 'tabindex', 'role']) copies[i].removeAttribute(name);
-  });
-  const card = getComputedStyle(/** @type {Element} */ (plot.parentElement)), edge = 16, top = 42, line = 18;
-  const heading = [title, chart.dataset.subject].filter(Boolean).join(': ');
-  const width = Math.max(chart.viewBox.baseVal.width, widthOf(heading, 15, true)) + 2 * edge;
-  const studies = page.scenarios.filter(one => one.name === page.name);
-  const notes = [
-    ...[...plot.querySelectorAll('.note')].map(one => one.textContent ?? ''),
-    ...setNotes(`${title}\n${labelsIn(plot)}`, page.scenarios).map(({ names, text }) => `${names}: ${text}`),
-    // The details open with the study's size.
-    ...studies.flatMap(one => [one.question, ...one.details?.sentences.slice(0, 1) ?? [], ...one.parts.errors]),
-  ].flatMap(text => linesOf(text, width - 2 * edge, 13));
-  const bottom = top + chart.viewBox.baseVal.height, height = bottom + line * notes.length + edge;
-  const file = shape('svg', { width, height, viewBox: `0 0 ${width} ${height}`, 'font-family': card.fontFamily },
-    shape('title', {}, heading), shape('rect', { width, height, fill: card.backgroundColor }),
-    shape('text', { x: edge, y: 28, 'font-size': 15, 'font-weight': 700, fill: card.color }, heading),
-    shape('g', { transform: `translate(${edge} ${top})` }, ...copy.childNodes),
-    ...notes.map((text, i) =>
-      shape('text', { x: edge, y: bottom + line * (i + 1), 'font-size': 13, fill: card.color }, text)));
-  const href = URL.createObjectURL(new Blob([new XMLSerializer().serializeToString(file)], { type: 'image/svg+xml' }));
-  const name = `${page.name || 'check'} ${title}`.toLowerCase().replace(/[^a-z0-9]+/g, '-').slice(0, 60);
-  element('a', { href, download: `${name.replace(/-$/, '')}.svg` }).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60_000);
 };
 
 /** @param {Table} table */

@@ -12,28 +12,26 @@
  * @param {Scenario} scenario
  */
 kinds.history = ({ charts }, scenario) => {
-  const { state } = scenario, left = 58, dash = { class: 'curve', 'stroke-dasharray': '5 4' };
+  const { state } = scenario, left = 58;
 
   /** @param {number} x @param {number} y */
   const cross = (x, y) => shape('path', { class: 'wrong', d: `M${x - 3} ${y - 3}l6 6m0 -6l-6 6` });
 
-  /** A set's marker. Those that only earlier checks had come last. @param {string} name @param {string[]} sets */
-  const markerOf = (name, sets) => [...new Set([...scenario.sets, ...sets])].indexOf(name);
-
   /** @param {MetricHistory} shown @returns {Key[]} */
   const keysOf = ({ centre, sets, nights }) => {
-    const marks = nights.flatMap(night => night.marks), colour = sets.length > 1 ? -1 : markerOf(sets[0], sets);
+    const marks = nights.flatMap(night => night.marks);
+    const colour = sets.length > 1 ? -1 : styleOf(scenario, sets[0], sets);
     /** @type {[boolean, string, Key['symbol']][]} */
     const keys = [
       [marks.some(mark => mark.range), `new seeds: ${centre}, range`, (x, y) => shape('g', {},
         shape('path', { class: 'whisker light', d: `M${x} ${y - 9}v18` }), marker(colour, x, y, false, 4))],
       [marks.some(mark => !mark.range), `file's seeds: ${centre}`,
-        (x, y) => shape('path', { ...dash, d: `M${x - 7} ${y}h14` })],
+        (x, y) => shape('path', { class: 'curve', d: `M${x - 7} ${y}h14` })],
       [marks.some(mark => mark.isCensored), 'censored', (x, y) => marker(colour, x, y, true, 4)],
       [marks.some(mark => mark.hasFinding), 'halt, divergence or miss', cross],
     ];
     return [...(sets.length > 1 ? sets : []).map(name =>
-      seriesKey(scenario, { name, colour: markerOf(name, sets) }, 0)),
+      seriesKey(scenario, { name, colour: styleOf(scenario, name, sets) }, 0)),
     ...keys.filter(([isUsed]) => isUsed).map(([, text, symbol]) => /** @type {Key} */ ({ text,
       symbol: (x, y) => shape('g', { class: colourClass(colour) }, symbol(x, y)) }))];
   };
@@ -89,8 +87,9 @@ kinds.history = ({ charts }, scenario) => {
     sets.forEach((name, set) => {
       const points = nights.flatMap((night, i) => night.marks.filter(mark => mark.set === set).map(mark =>
         ({ mark, i, x: left + (i + 0.5) * step + (set - (sets.length - 1) / 2) * aside })));
-      const own = points.filter(({ mark }) => !mark.range), index = markerOf(name, sets), colour = colourClass(index);
-      chart.append(shape('g', { class: colour }, shape('path', { ...dash, d: own.map(({ mark, i }, k) =>
+      const own = points.filter(({ mark }) => !mark.range);
+      const index = styleOf(scenario, name, sets), colour = colourClass(index);
+      chart.append(shape('g', { class: colour }, shape('path', { class: 'curve', d: own.map(({ mark, i }, k) =>
         (own[k - 1]?.i === i - 1 && own[k - 1].mark.value === mark.value ? ''
           : `M${left + i * step} ${y.at(mark.value)}`) + `H${left + (i + 1) * step}`).join('') })));
       nights.forEach((night, i) => {

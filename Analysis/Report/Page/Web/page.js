@@ -4,7 +4,7 @@
 
 /**
  * @typedef {{ kind: string }} Panel
- * @typedef {'' | 'good' | 'bad'} ToneClass
+ * @typedef {'' | 'good' | 'bad' | 'worse'} ToneClass
  * @typedef {{ title: string, header: string[], rows: string[][], notes: string[] }} Table
  * @typedef {{ scenario: string, data: string }} Block A scenario as deflated JSON in Base64.
  *
@@ -17,6 +17,7 @@
  * @property {string | null} [markdown] The text of "Copy answer".
  * @property {string[]} codes Those of all problems.
  * @property {string[]} sets
+ * @property {number[]} [colours] Those of `sets`.
  * @property {Record<string, string>} [descriptions] By set.
  * @property {Record<string, string>} [values] By set, the values in which the sets differ.
  * @property {Record<string, { whole: string, values: string, factors: string }>} [labels] By swept set.
@@ -283,7 +284,6 @@ addEventListener('DOMContentLoaded', () => {
   byId('uncopied-close').addEventListener('click', () => /** @type {HTMLDialogElement} */ (byId('uncopied')).close());
   followAddress();
   addEventListener('resize', redraw);
-  matchMedia('print').addEventListener('change', redraw);
   show([...document.querySelectorAll('script[data-scenario]')].map(block =>
     ({ scenario: block.getAttribute('data-scenario') ?? '', data: block.textContent ?? '' })))
     .catch(error => {

@@ -169,7 +169,8 @@ kinds.software = (panel, scenario) => {
     card.append(element('div', { class: 'remote' }, bar, tools), row,
       ...only === 'nodes' ? [] : [element('div', { class: 'below' }, plot, lists)], spoken);
     if (only === 'timeline') {
-      stages.at(-1)?.box.firstElementChild?.append(button(() => download(plot, 'Node timeline'),
+      stages.at(-1)?.box.firstElementChild?.append(button(
+        () => download(plot, 'Node timeline', [{ ...scenario, name: run.scenario ?? scenario.name }]),
         { class: 'download', 'aria-label': 'Download SVG: Node timeline' }, '↓ SVG'));
     } else row.after(stageLegend(runs, row.clientWidth));
     const markTimeline = only === 'nodes' ? null : drawTimeline(plot, scenario, run, seconds, now, seek);

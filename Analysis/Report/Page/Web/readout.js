@@ -16,13 +16,15 @@ const interpolated = points => seconds => {
 
 /**
  * A layer over a plot that shows the lines' values on hover and focus. The arrow keys move its cursor.
+ * Dragging, plus and minus zoom.
  * @param {Scale} x In seconds.
  * @param {Scale} y
  * @param {string} label What the values are.
  * @param {Reading[]} readings
+ * @param {Zoom['choose']} zoom
  * @param {(value: number) => string} format
  */
-const readoutOver = (x, y, label, readings, format = number) => {
+const readoutOver = (x, y, label, readings, zoom, format) => {
   const keySteps = 50, row = 16, tip = shape('g', { class: 'readout', 'pointer-events': 'none' });
   const layer = shape('rect', { x: x.from, y: y.to, width: x.to - x.from, height: y.from - y.to, class: 'field reads',
     tabindex: 0, role: 'slider', 'aria-label': `${label}, by time`, 'aria-valuemin': x.low, 'aria-valuemax': x.high,
@@ -46,17 +48,35 @@ const readoutOver = (x, y, label, readings, format = number) => {
     fill(layer, { 'aria-valuenow': cursor, 'aria-valuetext': rows.map(({ text }) => text).join(', ') }, []);
   };
 
-  /** @param {PointerEvent} event */
-  const follow = event => {
+  /** @param {number} clientX */
+  const timeAt = clientX => {
     const { left, width } = layer.getBoundingClientRect();
-    show(x.low + (x.high - x.low) * (event.clientX - left) / width);
+    return x.low + (x.high - x.low) * Math.max(0, Math.min(1, (clientX - left) / width));
   };
-  layer.addEventListener('pointermove', follow);
-  layer.addEventListener('pointerdown', follow);
+  /** @type {number | null} Where a drag began. */
+  let start = null;
+  layer.addEventListener('pointermove', ({ clientX }) => {
+    show(timeAt(clientX));
+    if (start === null) return;
+    const across = `M${x.at(timeAt(start))} ${y.to}H${x.at(cursor)}`;
+    tip.prepend(shape('path', { class: 'window', d: `${across}V${y.from}H${x.at(timeAt(start))}z` }));
+  });
+  layer.addEventListener('pointerdown', ({ clientX, pointerId }) => {
+    layer.setPointerCapture(pointerId);
+    show(timeAt(start = clientX));
+  });
+  layer.addEventListener('pointerup', ({ clientX }) => {
+    if (start === null || Math.abs(clientX - start) <= 8) return;
+    zoom(timeAt(Math.min(start, clientX)), timeAt(Math.max(start, clientX)));
+  });
+  layer.addEventListener('lostpointercapture', () => { start = null; });
   layer.addEventListener('pointerleave', event => event.pointerType === 'mouse' && tip.replaceChildren());
   layer.addEventListener('focus', () => show(cursor));
   layer.addEventListener('blur', () => tip.replaceChildren());
   layer.addEventListener('keydown', event => {
+    const reach = (x.high - x.low) * ({ '+': 0.25, '-': 1 }[event.key] ?? 0);
+    // With Ctrl or Cmd, these keys zoom the browser.
+    if (reach > 0 && !event.ctrlKey && !event.metaKey) zoom(cursor - reach, cursor + reach);
     const steps = { ArrowRight: 1, ArrowLeft: -1, Home: -keySteps, End: keySteps }[event.key];
     if (steps === undefined) return;
     event.preventDefault();

@@ -148,8 +148,9 @@ kinds.divergencepicture = (panel, scenario) => {
    * The panes side by side, or one below the other if they would be too narrow.
    * @param {number} width
    * @param {number} room The height to aim at.
+   * @param {Zoom} zoom
    */
-  const panesIn = (width, room) => {
+  const panesIn = (width, room, zoom) => {
     const isStacked = width < 230 * panel.panes.length, wide = isStacked ? width : width / panel.panes.length;
     const titles = panel.panes.map(pane => linesOf(pane.name, wide - 12, 13, true));
     const head = 4 + 15 * Math.max(...titles.map(lines => lines.length));
@@ -158,18 +159,19 @@ kinds.divergencepicture = (panel, scenario) => {
     const shapes = panel.panes.map((pane, i) =>
       shape('g', { transform: isStacked ? `translate(0 ${i * each})` : `translate(${i * wide} 0)` },
         textBlock({ x: 6, y: 13, class: 'group-title' }, titles[i], 0, 15),
-        fill(timePane(pane, wide, each - head, isStacked || i === 0), { transform: `translate(0 ${head})` }, [])));
+        fill(timePane(pane, zoom, wide, each - head, isStacked || i === 0),
+          { transform: `translate(0 ${head})` }, [])));
     return { shapes, height: each * (isStacked ? panel.panes.length : 1) };
   };
 
   /** @param {HTMLElement} host */
   const draw = host => {
-    const { width, height } = roomIn(host), hasPanes = panel.panes.length > 0;
+    const { width, height } = roomIn(host), hasPanes = panel.panes.length > 0, zoom = zoomOf(host, scenario, 'panes');
     const legend = legendOf(panel.keys.map(outcome =>
       ({ text: outcome.text, symbol: (x, y) => outcomeShape(outcome, x - 7, y - 7, 14, 14) })), width, 14);
-    const limit = height - legend.height - 4 - (hasPanes ? panesIn(width, 0).height + 4 : 0);
+    const limit = height - legend.height - 4 - (hasPanes ? panesIn(width, 0, zoom).height + 4 : 0);
     const squares = squaresIn(width, hasPanes ? Math.min(limit, 0.3 * height) : limit, limit);
-    const top = squares.height + 4 + legend.height, panes = hasPanes ? panesIn(width, height - top - 4) : null;
+    const top = squares.height + 4 + legend.height, panes = hasPanes ? panesIn(width, height - top - 4, zoom) : null;
     host.append(fill(chartOf(width, top + (panes ? panes.height + 4 : 0), panel.title), {}, [...squares.shapes,
       fill(legend.group, { transform: `translate(0 ${squares.height + 4})` }, []),
       shape('g', { transform: `translate(0 ${top + 4})` }, ...panes?.shapes ?? [])]));

@@ -83,12 +83,12 @@ const drawStage = (host, run, choose, sizes = stageSizes.usual) => {
   const { played } = run, width = host.clientWidth, cuts = [undefined, ...played?.partitions ?? []];
   const left = 10 + widthOf(`${run.all.length} verification`, 13);
   /** @param {number} cell */
-  const heightAt = cell => Math.max(...cuts.map(cut => cellLayout(run, cut, width - left - 4, cell).height));
+  const heightWith = cell => Math.max(...cuts.map(cut => cellLayout(run, cut, width - left - 4, cell).height));
   // Cells shrink to keep the picture low, but stay legible unless the sides of a partition need the width.
   let size = sizes.most;
-  while (size > sizes.least && heightAt(size) > sizes.height) size--;
-  while (size > 2 && heightAt(size) === Infinity) size--;
-  const room = Math.ceil(heightAt(size)), height = room + (played ? chainHeight : 0);
+  while (size > sizes.least && heightWith(size) > sizes.height) size--;
+  while (size > 2 && heightWith(size) === Infinity) size--;
+  const room = Math.ceil(heightWith(size)), height = room + (played ? chainHeight : 0);
   const cells = run.all.map(node => shape('g', { class: 'node', 'data-node': node.name }));
   const labels = shape('g'), chain = shape('g', { transform: `translate(0 ${room})` });
   const ring = shape('circle', { r: 0.62 * size, class: 'leader' });

@@ -57,12 +57,14 @@ const stripsOf = ({ strips }, x, top) => strips.flatMap(({ label, bands, isOfSta
 
 /**
  * Draws a chart from the origin of its group.
- * @param {TimeChart} chart
+ * @param {TimeChart} whole
+ * @param {Zoom} zoom
  * @param {number} width
  * @param {number} height
  * @param {boolean} hasAxisLabel A pane beside another shares that one's label.
  */
-const timePane = (chart, width, height, hasAxisLabel = true) => {
+const timePane = (whole, zoom, width, height, hasAxisLabel = true) => {
+  const chart = zoomed(whole, zoom.range);
   const left = Math.max(hasAxisLabel ? 54 : 34, ...chart.strips.map(strip => widthOf(strip.label, 12) + 8));
   const foot = height - (chart.timeAxis ? axisHeight : tickHeight);
   const bottom = foot - bandHeight * chart.strips.length - (chart.strips.length > 0 ? 4 : 0);
@@ -77,11 +79,9 @@ const timePane = (chart, width, height, hasAxisLabel = true) => {
   const vertical = yAxis(y, x.from, x.to, chart.axis);
   if (!hasAxisLabel) vertical.querySelector('.axis-label')?.remove();
 
-  /** Each set has a pattern of dashes, so that it is told apart without colour. */
   const lineOf = (/** @type {TimeLine} */ { name, pen }, /** @type {number} */ i) =>
     shape('g', { class: penClass(pen), 'data-line': name },
-      shape('path', { class: `curve${linePatterns[(pen.colour ?? 0) % linePatterns.length]}`,
-        d: `M${corners[i].map(point => point.join(' ')).join('L')}` }));
+      shape('path', { class: 'curve', d: `M${corners[i].map(point => point.join(' ')).join('L')}` }));
   const marks = chart.callouts.filter(one => one.isMarked).map(({ at, value, pen }) =>
     shape('g', { class: `marked ${penClass(pen)}` }, marker(pen.colour ?? 2, ...pixel(at, value), false, 5.5)));
   const bands = chart.bands
@@ -93,9 +93,9 @@ const timePane = (chart, width, height, hasAxisLabel = true) => {
     ...stripsOf(chart, x, bottom + 4), ...chart.lines.map(lineOf), ...zoneTextsOf(chart, y, labels), ...marks,
     ...chart.callouts.filter(one => one.rows.length > 0)
       .map(({ rows, at, value, pen }) => labels.atPoint(rows, pixel(at, value), penClass(pen))),
-    ...chart.lines.flatMap((line, i) => labels.onLine(line.label, i, penClass(line.pen))),
+    ...labels.onLines(chart.lines.map(line => ({ rows: line.label, style: penClass(line.pen) }))),
     ...bands.map(band => labels.atPoint([band.label], [x.at((band.from + band.until) / 2), y.to + 4], 'of-band')),
-    ...readoutOver(x, y, chart.axis, readings,
+    ...readoutOver(x, y, chart.axis, readings, zoom.choose,
       value => chart.unit ? number(value) + chart.unit : tickText(Math.round(value))));
 };
 
@@ -118,6 +118,7 @@ kinds.timecharts = (panel, scenario) => {
     const chosen = Math.max(0, names.indexOf(scenario.state[panel.name])), shown = panel.conditions[chosen];
     host.parentElement?.querySelector('h2')
       ?.after(selector('Condition', names, chosen, at => { scenario.state[panel.name] = names[at]; }));
+    const zoom = zoomOf(host, scenario, `${panel.name} ${shown.name}`.trim());
     const room = roomIn(host), notes = chartNotes([shown.notes.join(' ')].filter(Boolean));
     host.append(...notes);
     const charts = [shown, ...shown.below ?? []], free = room.height - (notes[0]?.offsetHeight ?? 0) - 4;
@@ -126,13 +127,13 @@ kinds.timecharts = (panel, scenario) => {
     const panes = charts.map((chart, i) => {
       const height = Math.max(leastHeightOf(chart, room.width), (free - top) / (charts.length - i));
       const pane = timePane({ ...chart, timeAxis: i === charts.length - 1 ? chart.timeAxis : '',
-        bands: chart.bands.map(band => i === 0 ? band : { ...band, label: '' }) }, room.width, height);
+        bands: chart.bands.map(band => i === 0 ? band : { ...band, label: '' }) }, zoom, room.width, height);
       top += height;
       return fill(pane, { transform: `translate(0 ${top - height})` }, []);
     });
     host.prepend(fill(chartOf(room.width, top, panel.title), { 'data-subject': shown.name }, panes));
   };
-  return [{ title: panel.name, heading: panel.title, hint: 'Point at the chart for its values.', draw }];
+  return [{ title: panel.name, heading: panel.title, hint: 'Point at the chart for its values; drag to zoom.', draw }];
 };
 
 /**
@@ -148,11 +149,11 @@ kinds.runpicture = ({ progress }, scenario) => {
     if (chapter) drawMoment(host, run, chapter.at, { most: 28, least: 5, height: 0.8 * (room.height - least) - 40 });
     const height = Math.max(least, room.height - host.clientHeight);
     host.append(fill(chartOf(room.width, height, 'Block heights over time'), {},
-      [timePane(progress, room.width, height)]));
+      [timePane(progress, zoomOf(host, scenario, 'run'), room.width, height)]));
   };
   // A chapter's own time is when its event began, which the picture may show only later.
   const heading = chapter ? `The nodes at ${tickText(Math.round(chapter.at))} s, and the chain` : 'The chain';
-  return [{ title: 'Run', heading, hint: 'Point at the chart for its values.', draw }];
+  return [{ title: 'Run', heading, hint: 'Point at the chart for its values; drag to zoom.', draw }];
 };
 
 /**

@@ -27,8 +27,9 @@ public sealed class ThresholdTests
         Parts("9 8 7? 6!").Answer[1], Is.EqualTo("It is not confirmed at 7 (the CI includes the limit)."));
 
     [Test]
-    public void A_cost_that_is_only_likely_is_named() => Assert.That(Parts("9 8 7 6!", seeds: 6).Answer.Skip(1).Take(2),
-        Has.ItemAt(0).EqualTo("Against 7:").And.ItemAt(1).Match(@"local timeouts: 300\b.* \(likely worse\)$"));
+    public void A_cost_that_is_only_likely_is_named() => Assert.That(
+        Parts("9 8 7 6!", seeds: 6).Answer.SkipWhile(line => line is not "Against 7:").ElementAt(1),
+        Does.Match(@"local timeouts: 300\b.* \(likely worse\)$"));
 
     [Test]
     public void The_costs_are_named_also_if_no_level_breaks_the_limit() =>
@@ -44,9 +45,9 @@ public sealed class ThresholdTests
     {
         string[] answer = [.. Parts(levels).Answer];
 
-        Assert.That(answer[1], Is.EqualTo("Against 7:"));
-        Assert.That(answer[2], Does.Match(@"local timeouts: 300\b.*, vs 100\b.* with 9$"));
-        Assert.That(answer[3], Does.StartWith("7 is best"));
+        Assert.That(answer[1], Does.StartWith("7 is best"));
+        Assert.That(answer[Array.LastIndexOf(answer, "Against 7:") + 1],
+            Does.Match(@"local timeouts: 300\b.*, vs 100\b.* with 9$"));
     }
 
     [TestCase("3 2 1", true), TestCase("3 2 1!", false)]

@@ -39,7 +39,8 @@ public sealed class SwitchoverChartTests
         tiny.AsTyped("run");
         IReadOnlyList<TimeChart> charts = ChangeChart.Of(tiny.LastResult!)!.Conditions;
 
-        Assert.That(charts.Select(chart => chart.Name), Is.EqualTo(["sets 1 to 8 of 10", "sets 9 to 10 of 10"]));
+        Assert.That(charts.Select(chart => chart.Name),
+            Is.EqualTo(["8 of 10 sets (part 1)", "2 of 10 sets (part 2)"]));
         Assert.That(charts.SelectMany(chart => chart.Lines, (_, line) => line.Name).Distinct(),
             Is.EquivalentTo(tiny.LastResult!.Sets));
     }
