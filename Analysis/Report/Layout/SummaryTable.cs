@@ -103,6 +103,17 @@ internal sealed record SummaryTable(
         WriteNotes(text);
     }
 
+    /// <summary>Writes the same for a Markdown file, where no name or description may become markup.</summary>
+    public void WriteMarkdown(TextWriter text)
+    {
+        IReadOnlyList<IReadOnlyList<string>> rows = [.. Rows.Select(Literal)];
+        new SummaryTable(Quote.Markdown(Title, MarkdownPlace.Table), Literal(Header), rows, Literal(Notes))
+            .WriteText(text);
+
+        static string[] Literal(IReadOnlyList<string> cells) =>
+            [.. cells.Select(cell => Quote.Markdown(cell, MarkdownPlace.Table))];
+    }
+
     private void WriteTitle(TextWriter text)
     {
         if (Title.Length > 0) text.Write($"{Title}\n\n");

@@ -142,7 +142,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         + (contrast.Difference is { Censoring: Bound.None, Statistic: Statistic.Median } paired
             && contrast.Compared is ({ } set, { } reference)
             && format.Number(paired.Value) != format.Number(set.Value - reference.Value)
-                ? ", paired by seed"
+                ? "; the change is the median per seed"
                 : "");
 
     /// <summary>The chart of the leading metrics' estimates.</summary>

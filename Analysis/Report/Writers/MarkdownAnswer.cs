@@ -77,7 +77,7 @@ internal static class MarkdownAnswer
     private static string Text(SummaryTable table)
     {
         using StringWriter text = new(CultureInfo.InvariantCulture);
-        table.WriteText(text);
+        table.WriteMarkdown(text);
         return text.ToString().TrimEnd('\n');
     }
 

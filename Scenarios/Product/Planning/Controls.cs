@@ -19,6 +19,10 @@ internal static class Controls
            select control,
     ];
 
+    /// <summary>The controls that a report simulates. A study that needed shards is too large to repeat.</summary>
+    public static PlannedRun[] ListDue(IEnumerable<PlannedRun> runs, Func<PlannedRun, bool> isOfShard) =>
+        Of(runs.GroupBy(run => run.Scenario).Where(set => !set.Any(isOfShard)).SelectMany(set => set));
+
     /// <summary>A run without its faults and mishaps. If its seed drew none, that is the same run.</summary>
     public static PlannedRun Of(PlannedRun run)
     {

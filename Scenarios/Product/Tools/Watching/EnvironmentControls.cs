@@ -20,7 +20,7 @@ internal sealed class EnvironmentControls(NamedSet[] sets, InputPath[] swept)
     { Stops = _ => ["1", "2", "5", "10", "20", "40", "100", "200"] };
 
     public LiveControl Offline => Of(LastingFault.Offline,
-        new("offline", "Nodes offline", at => Invariant($"{CountOffline(at)}"), PutOffline)
+        new("offline", "Nodes always offline", at => Invariant($"{CountOffline(at)}"), PutOffline)
         {
             Stops = at => Steps(0, CountConsensusNodes(at) / 2, 1),
             Caveat = at => Invariant($"Of {CountConsensusNodes(at)} consensus nodes")
@@ -28,7 +28,7 @@ internal sealed class EnvironmentControls(NamedSet[] sets, InputPath[] swept)
         });
 
     public LiveControl Delay => Of(LastingFault.Delay,
-        new("delay", "Added link latency", ReadDelay, (keys, value) => LastingFault.Delay.Put(keys,
+        new("delay", "Latency always added", ReadDelay, (keys, value) => LastingFault.Delay.Put(keys,
             InputNumber.Of(Yaml.Word(value)) is { Amount: 0 } ? null : Yaml.Mapping(("extra", value))))
         {
             Stops = _ => [.. Steps(0, 90, 10, "ms"), .. Steps(100, 500, 50, "ms")],

@@ -24,6 +24,9 @@ internal sealed record LiveEdits
 {
     private const int MostUndos = 20;
 
+    /// <summary>The scenario's entry in <see cref="ScenarioRenaming.Contents"/>.</summary>
+    public string? Content { get; init; }
+
     /// <summary>The changed controls, most recent last.</summary>
     public IReadOnlyList<ControlValue> Values { get; init; } = [];
 
@@ -92,6 +95,7 @@ internal sealed record LiveEdits
             .Except(earlier.Values.Select(value => $"{value}")));
         return earlier with
         {
+            Content = Content ?? earlier.Content,
             Pins = [.. earlier.Pins, .. Pins.ExceptBy(earlier.Pins.Select(pin => pin.KeysText), pin => pin.KeysText)],
             Confirmations = [.. earlier.Confirmations.Union(Confirmations)],
             Tried = [.. earlier.Tried.Union(Tried)],

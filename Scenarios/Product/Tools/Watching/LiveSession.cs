@@ -22,10 +22,10 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
     private readonly Lock gate = new();
     private readonly OrderedDictionary<string, LiveEdits> editsByScenario = [];
     private readonly HashSet<ulong> usedSeeds = [];
-    private string[] scenarioNames = [];
+    private ScenarioRenaming? renaming;
     private CancellationTokenSource work = new();
     private TaskCompletionSource updated = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private volatile LiveState state = new() { Offers = files?.Find() ?? [] };
+    private volatile LiveState state = Start(files);
 
     public LiveState State => state;
 
@@ -53,11 +53,10 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
             LiveScenario[] all = [.. selection.Of(plan).Select(run => run.Scenario).Distinct()
                 .Select(scenario => new LiveScenario(file, scenario, plan))];
             usedSeeds.UnionWith(all.SelectMany(scenario => scenario.WrittenSeeds));
-            string[] former = scenarioNames;
-            scenarioNames = [.. file.Scenarios.Where(scenario => scenario.World is null)
-                .Select(scenario => scenario.Name).Union(all.Select(scenario => scenario.Name))];
+            string[] missing = [.. editsByScenario.Keys.Except(renaming?.Contents.Keys ?? [])];
+            renaming = new ScenarioRenaming(file);
             List<string> notices = [.. before.Notices];
-            string? shown = FollowRenaming(editsByScenario, former, before.Scenario?.Name, notices);
+            string? shown = renaming.Follow(editsByScenario, before.Scenario?.Name, notices, missing);
             return Showing(before with { Scenarios = all, FileError = null, Notices = notices }, shown);
         }
         catch (ScenarioException wrong)
@@ -111,7 +110,7 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
     {
         SavedSession saved = before.Offers.First(offer => offer.Name == name);
         List<string> notices = [];
-        string? shown = FollowRenaming(saved.Edits, [.. saved.Edits.Keys], saved.Shown, notices);
+        string? shown = renaming!.Follow(saved.Edits, saved.Shown, notices);
         foreach ((string scenario, LiveEdits edits) in saved.Edits.Where(pair => pair.Value.HasWork))
             editsByScenario[scenario] = editsByScenario.GetValueOrDefault(scenario, new()).Restoring(edits);
         return Showing(before with { Offers = [], Notices = notices }, shown);
@@ -154,6 +153,12 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
     public void Dispose()
     {
         lock (changing) work.Cancel();
+    }
+
+    private static LiveState Start(SessionFiles? files)
+    {
+        List<string> damages = [];
+        return new LiveState { Offers = files?.Find(damages) ?? [], Notices = damages };
     }
 
     private (LiveState State, Task Next) Latest()
@@ -222,35 +227,6 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
         }
     }
 
-    /// <summary>Moves edits to their scenarios' new names, if as many names came as went.</summary>
-    /// <param name="former">The names in the version of the file that the edits were made to.</param>
-    /// <returns>The new name of the shown scenario.</returns>
-    private string? FollowRenaming(
-        OrderedDictionary<string, LiveEdits> all, string[] former, string? shown, List<string> notices)
-    {
-        string[] gone = [.. former.Except(scenarioNames)], added = [.. scenarioNames.Except(all.Keys)];
-        foreach ((int index, string name) in gone.Index())
-        {
-            bool hasWork = all[name].HasWork;
-            if (gone.Length == added.Length)
-            {
-                all[added[index]] = all[name];
-                if (shown == name) shown = added[index];
-                if (hasWork) notices.Add($"The scenario {name} is now called {added[index]}.");
-            }
-            else if (hasWork)
-            {
-                notices.Add($"The file no longer has the scenario {name}. Its pins and values return with it.");
-                continue;
-            }
-
-            all.Remove(name);
-        }
-
-        foreach (string name in scenarioNames) all.TryAdd(name, new LiveEdits());
-        return shown;
-    }
-
     private LiveState Showing(LiveState before, string? name)
     {
         LiveScenario scenario = before.Scenarios.FirstOrDefault(other => other.Name == name, before.Scenarios[0]);
@@ -272,20 +248,34 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
         }
         catch (ScenarioException wrong)
         {
-            // Blame the most recent edit whose removal clears this error.
-            string message = LiveScenario.ErrorOf(wrong);
-            ControlValue? cause = edits.Values.Reverse()
-                .FirstOrDefault(value => scenario.ErrorOf(edits.With(value.Control, "")) != message);
             next = next with
             {
                 Edits = edits,
-                Draft = next.Draft ?? scenario.Draft(new LiveEdits()),
-                Error = new ControlError(cause?.Control, message),
+                Draft = next.Draft ?? DraftValidPart(scenario, edits),
+                Error = Blame(scenario, edits, LiveScenario.ErrorOf(wrong)),
             };
         }
 
         editsByScenario[scenario.Name] = next.Edits;
         return next;
+    }
+
+    /// <summary>Blames the most recent edit whose removal clears an error.</summary>
+    private static ControlError Blame(LiveScenario scenario, LiveEdits edits, string message) => new(
+        edits.Values.Select(value => value.Control).Reverse()
+            .FirstOrDefault(control => scenario.ErrorOf(edits.With(control, "")) != message), message);
+
+    /// <summary>Drafts the edits without their invalid values, so that the saved scenario keeps the rest.</summary>
+    private static LiveDraft DraftValidPart(LiveScenario scenario, LiveEdits edits)
+    {
+        while (edits.HasWork && scenario.ErrorOf(edits) is { } message)
+        {
+            edits = edits.Values is [.., var last]
+                ? edits.With(Blame(scenario, edits, message).Control ?? last.Control, "")
+                : new LiveEdits();
+        }
+
+        return scenario.Draft(edits);
     }
 
     /// <summary>

@@ -50,7 +50,7 @@ internal sealed record LiveState
     /// <summary>The revision in which <see cref="Screen"/> was last set.</summary>
     public long ScreenRevision { get; init; }
 
-    /// <summary>What edits of the file did to the page's edits since the last action on the page.</summary>
+    /// <summary>Damaged sessions, and what the file did to the edits, since the last action on the page.</summary>
     public IReadOnlyList<string> Notices { get; init; } = [];
 
     /// <summary>The sessions that can be resumed, newest first.</summary>

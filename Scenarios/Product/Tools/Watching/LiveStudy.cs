@@ -37,16 +37,20 @@ internal sealed record LiveScreen(ScenarioResult Result, PageBlock[] Blocks, int
 internal sealed record LiveProgress(double Share, int LaterBroken);
 
 /// <summary>Simulates the missing runs of a draft seed by seed, and evaluates the seeds that are complete.</summary>
-/// <remarks>A result always covers a prefix of the seeds, with all their sets and conditions. Taking runs as they
-/// finish would bias it towards short runs.</remarks>
+/// <remarks>A result always covers a prefix of the seeds, with all their sets, conditions and controls. Taking
+/// runs as they finish would bias it towards short runs.</remarks>
 /// <param name="scenario">The user's scenario.</param>
 /// <param name="draft">The scenario with the edits applied.</param>
 /// <param name="records">Finished runs.</param>
 internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRuns records, RunOptions options)
 {
     private readonly PlannedRun[][] seeds =
-        [.. draft.Plan.GroupBy(run => run.Spec.Seed).Select(runs => runs.ToArray())];
-    private readonly ConcurrentDictionary<RunKey, (RunRecord? Record, Failure? Failure)> finished = new();
+    [
+        .. draft.Plan.Concat(Controls.ListDue(draft.Plan, run => records.Store?.IsPacked(run.Id) is true))
+            .GroupBy(run => run.Spec.Seed).Select(runs => runs.ToArray()),
+    ];
+
+    private readonly ConcurrentDictionary<(RunKey, bool), (RunRecord? Record, Failure? Failure)> finished = new();
     private readonly ConcurrentBag<ulong> brokenSeeds = [];
     private int simulated;
     private int complete;
@@ -72,7 +76,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
                 bool isOver = simulating.IsCompleted;
                 LiveScreen? screen = Evaluate();
                 HashSet<ulong> onScreen = [.. seeds.Take(shown).Select(runs => runs[0].Spec.Seed)];
-                double share = simulated / Math.Max(1.0, simulated + draft.Plan.Count - finished.Count);
+                double share = simulated / Math.Max(1.0, simulated + seeds.Sum(runs => runs.Length) - finished.Count);
                 show(new LiveProgress(share, brokenSeeds.Count(seed => !onScreen.Contains(seed))), screen);
                 if (isOver || shown == seeds.Length) break;
                 // Limit interim evaluation to 25 % of one core.
@@ -112,7 +116,8 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
     private void Simulate(PlannedRun[] runs, Action told, CancellationToken cancel)
     {
         if (runs.Length == 0) return;
-        if (draft.IsOriginal) new PlanFiles(options.Out, Build.Hash).Write(StoredPlan.Of(draft.File, runs));
+        if (draft.IsOriginal)
+            new PlanFiles(options.Out, Build.Hash).Write(StoredPlan.Of(draft.File, runs.Where(run => !run.IsControl)));
         IRunSource source = !draft.IsOriginal ? records : new CachedRuns(records.Store!,
             options with { IsFresh = false, IsWatched = runs[0].IsWatched, Engine = QueueKind.Wheel });
         source.Simulate(draft.File, runs, done =>
@@ -131,15 +136,18 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
     private bool Load(PlannedRun run, CancellationToken cancel)
     {
         cancel.ThrowIfCancellationRequested();
-        if (finished.ContainsKey(run.Key)) return true;
+        if (finished.ContainsKey(KeyOf(run))) return true;
         (RunRecord? record, Failure? failure) = (records.Find(run), records.FailureOf(run));
         if (record is null && failure is null) return false;
         if (!OnRecord.ShowsViews(run.Scenario)) record = record?.Compact(keepsTimeline: true);
-        if (finished.TryAdd(run.Key, (record, failure))
+        if (finished.TryAdd(KeyOf(run), (record, failure)) && !run.IsControl
             && (record?.Measurement is not { } measured || IsBroken(run, measured)))
             brokenSeeds.Add(run.Spec.Seed);
         return true;
     }
+
+    /// <summary>A control has the key of its run.</summary>
+    private static (RunKey, bool) KeyOf(PlannedRun run) => (run.Key, run.IsControl);
 
     /// <summary>A condition is meant to disturb the network, so under one only a halt or worse counts.</summary>
     private static bool IsBroken(PlannedRun run, Measurement measured) =>
@@ -148,21 +156,23 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
     /// <summary>Evaluates the leading seeds whose runs have all finished; null if no seed was added.</summary>
     private LiveScreen? Evaluate()
     {
-        while (complete < seeds.Length && seeds[complete].All(run => finished.ContainsKey(run.Key))) complete++;
+        while (complete < seeds.Length && seeds[complete].All(run => finished.ContainsKey(KeyOf(run)))) complete++;
         if (complete == shown) return null;
         shown = complete;
-        PlannedRun[] runs = [.. seeds.Take(shown).SelectMany(some => some)];
+        PlannedRun[] runs = [.. seeds.Take(shown).SelectMany(some => some).Where(run => !run.IsControl)];
         HashSet<RunKey> keys = [.. runs.Select(run => run.Key)];
         var on = OnRecord.LoadWithVariants(draft.Scenario,
             draft.Plan.Select(run => run.Scenario).Where(other => other != draft.Scenario).Distinct(), draft.Plan,
-            run => keys.Contains(run.Key) ? finished[run.Key].Record : null,
-            [.. runs.Select(run => new FinishedRun(run, 0, finished[run.Key].Failure, false, TimeSpan.Zero))], null);
+            run => keys.Contains(run.Key) ? finished[KeyOf(run)].Record : null,
+            [.. runs.Select(run => new FinishedRun(run, 0, finished[KeyOf(run)].Failure, false, TimeSpan.Zero))], null);
+        on = on.WithControl(run => finished.GetValueOrDefault(KeyOf(run)).Record ?? records.Find(run));
         PageReport page = new(draft.Plan, draft.IsOriginal
             ? CommandHint.OfPage(options)
             : new PageCommand(Quote.Argument(scenario.FileName), ""))
         {
             // Show the edited set's numbers, even if another set is better.
             Subject = scenario.SubjectOf(draft),
+            FreshSeeds = draft.Confirmation?.Seeds,
         };
         ScenarioOutcome outcome = Evaluation.Evaluate(on);
         page.Add(outcome);

@@ -30,7 +30,7 @@ internal sealed class SessionFiles(string results, string watched)
 {
     public const string Format = "flowsim-session/1";
 
-    private const string Key = YamlText.SharedPrefix + "session";
+    private const string Key = YamlText.SharedPrefix + "session", Checksum = $"# Checksum of {Key}: ";
 
     private readonly string prefix = $"{Path.GetFileNameWithoutExtension(watched)}-session-";
     private byte[] saved = [];
@@ -41,11 +41,13 @@ internal sealed class SessionFiles(string results, string watched)
     private string Owner => Path.GetRelativePath(results, watched).Replace('\\', '/');
 
     /// <summary>The saved sessions of the watched file that have any work, newest first.</summary>
-    public SavedSession[] Find() => !Directory.Exists(results) ? [] :
+    /// <param name="damages">Receives a sentence on each file that cannot be resumed.</param>
+    public SavedSession[] Find(List<string> damages) => !Directory.Exists(results) ? [] :
     [
         .. Directory.EnumerateFiles(results, "*-session-*.yaml")
             .Where(path => Regex.IsMatch(Path.GetFileName(path), $@"^{Regex.Escape(prefix)}\d+\.yaml\z"))
-            .Select(Read).OfType<SavedSession>().Where(session => session.Edits.Values.Any(edits => edits.HasWork))
+            .Order(StringComparer.Ordinal).Select(path => Read(path, damages)).OfType<SavedSession>()
+            .Where(session => session.Edits.Values.Any(edits => edits.HasWork))
             .OrderByDescending(session => session.Time),
     ];
 
@@ -57,10 +59,11 @@ internal sealed class SessionFiles(string results, string watched)
             LoneScenario.Moved(draft.Now.Final, draft.File.Files.Pack(), watched, Path.Combine(results, prefix));
         YamlMapping session = Yaml.Mapping(("format", Format), ("file", Yaml.Quoted(Owner)),
             ("shown", draft.Scenario.Name), ("edits", all.Select(pair => Write(pair.Key, pair.Value))));
-        byte[] bytes = Encoding.UTF8.GetBytes(
+        string text =
             $"# Written by flowsim watch, which can resume this session ({Format}). 'flowsim run' repeats it.\n"
             + BlockText.Of(Yaml.Mapping(
-                ("format", draft.Scenario.Format), ("scenarios", Yaml.List(scenario)), (Key, session))));
+                ("format", draft.Scenario.Format), ("scenarios", Yaml.List(scenario)), (Key, session)));
+        byte[] bytes = Encoding.UTF8.GetBytes($"{text}{Checksum}{Hash(text.Split('\n'))}\n");
         // A file that somebody edited or moved is theirs now.
         if (!File.Exists(Own) || !File.ReadAllBytes(Own).SequenceEqual(saved)) Own = Create(bytes);
         else if (!bytes.SequenceEqual(saved)) NewFile.Replace(Own, stream => stream.Write(bytes));
@@ -76,6 +79,7 @@ internal sealed class SessionFiles(string results, string watched)
     }
 
     private static YamlMapping Write(string scenario, LiveEdits edits) => Yaml.Mapping(("scenario", scenario),
+        ("content", edits.Content),
         ("values", edits.Values.Select(value => Yaml.Mapping(("control", value.Control.Id),
             ("anchor", value.Control.Anchor), ("label", value.Control.Label), ("of-set", value.Control.IsOfSet),
             ("value", Yaml.Quoted(value.Text))))),
@@ -85,26 +89,38 @@ internal sealed class SessionFiles(string results, string watched)
             Yaml.Mapping(("seeds", confirmation.Seeds), ("inputs", confirmation.Inputs)))),
         ("tried", edits.Tried));
 
+    /// <summary>Hashes the session's lines. What is left of a damaged one may still be valid YAML.</summary>
+    private static string Hash(string[] lines) => LiveDraft.Hash(lines.SkipWhile(line => !line.StartsWith(
+        $"{Key}:", StringComparison.Ordinal)).Where(line => line is not ("" or ['#', ..])));
+
     /// <summary>Null for another file's session, a newer format, or a damaged file.</summary>
-    private SavedSession? Read(string path)
+    private SavedSession? Read(string path, List<string> damages)
     {
         try
         {
-            YamlNode session = Get(YamlText.ParseWhole(InputFile.Of(path, File.ReadAllBytes(path))), Key);
-            if (TextOf(session, "format") != Format || !FileNames.Comparer.Equals(TextOf(session, "file"), Owner))
-                return null;
+            var file = InputFile.Of(path, File.ReadAllBytes(path));
+            string[] lines = file.Text.ReplaceLineEndings("\n").Split('\n');
+            string checksum = lines.LastOrDefault(line => line.StartsWith(Checksum, StringComparison.Ordinal))
+                ?? throw new ScenarioException("it is cut short, as the checksum at its end is missing");
+            YamlNode session = Get(YamlText.ParseWhole(file), Key);
+            if (TextOf(session, "format") != Format) throw new ScenarioException($"its format is not {Format}");
             OrderedDictionary<string, LiveEdits> all = [];
             foreach (YamlNode edits in Get(session, "edits").Each) all[TextOf(edits, "scenario")] = ReadEdits(edits);
+            if (checksum != Checksum + Hash(lines)) throw new ScenarioException($"'{Key}' does not match its checksum");
+            if (!FileNames.Comparer.Equals(TextOf(session, "file"), Owner)) return null;
             return new SavedSession(path, File.GetLastWriteTime(path), TextOf(session, "shown"), all);
         }
         catch (Exception failed) when (failed is ScenarioException or IOException or UnauthorizedAccessException)
         {
+            string why = failed is ScenarioException { At: not null } wrong ? wrong.Problem : failed.Message;
+            damages.Add($"{path} cannot be resumed: {InputFile.OneLine(why)}.");
             return null;
         }
     }
 
     private static LiveEdits ReadEdits(YamlNode keys) => new()
     {
+        Content = (Find(keys, "content") as YamlScalar)?.Text,
         Values = [.. LiveControl.Entries(Find(keys, "values")).Select(ReadValue)],
         From = (Find(keys, "from") as YamlScalar)?.Text,
         FromKeys = (Find(keys, "from-keys") as YamlScalar)?.Text,

@@ -35,6 +35,8 @@ internal sealed class QuoteTests
     [TestCase("a<b>.yaml", MarkdownPlace.Text, @"a\<b\>.yaml")]
     [TestCase("[a](b) &lt; ~c~\n# d", MarkdownPlace.Text, @"\[a\](b) \&lt; \~c\~ \# d")]
     [TestCase("~5 s & $1", MarkdownPlace.Text, "~5 s & $1")]
+    [TestCase("a=_b_ <i> [a](b) *c*", MarkdownPlace.Table, @"a=\_b\_ \<i> [a\](b) \*c\*")]
+    [TestCase("N_itg* <1 [2, 3] (n=4)", MarkdownPlace.Table, "N_itg* <1 [2, 3] (n=4)")]
     [TestCase("run a`b", MarkdownPlace.Code, "`` run a`b ``")]
     [TestCase("`a` | b\n", MarkdownPlace.Cell, @"`a` \| b ")]
     public void Markdown_shows_the_text_as_it_is(string text, MarkdownPlace place, string quoted) =>

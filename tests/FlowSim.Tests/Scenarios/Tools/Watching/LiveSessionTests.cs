@@ -108,7 +108,7 @@ public sealed class LiveSessionTests
         Assert.That(Values(session), Does.StartWith("1.5|0.6|3|600ms|125ms|710ms|3000ms|1|"));
         Assert.That(Valid(session).Scenario.Faults, Has.Count.EqualTo(1));
         Assert.That(Valid(session).Scenario.Question,
-            Is.EqualTo("Does it run: yes # or no? (Changed: Nodes offline 1 instead of 2.)"));
+            Is.EqualTo("Does it run: yes # or no? (Changed: Nodes always offline 1 instead of 2.)"));
         session.Set("offline", "2");
         Assert.That(Valid(session).Scenario.Question, Is.EqualTo("Does it run: yes # or no?"));
         session.Set("offline", "0");
@@ -333,11 +333,13 @@ public sealed class LiveSessionTests
         }
     }
 
-    internal static JsonArray KeyNumbers(LiveScreen screen)
+    internal static JsonArray KeyNumbers(LiveScreen screen) => Unpack(screen)["overview"]!["numbers"]!.AsArray();
+
+    internal static JsonNode Unpack(LiveScreen screen)
     {
         var block = (string)JsonNode.Parse(screen.Data)![0]!["data"]!;
         using ZLibStream json = new(new MemoryStream(Convert.FromBase64String(block)), CompressionMode.Decompress);
-        return JsonNode.Parse(json)!["overview"]!["numbers"]!.AsArray();
+        return JsonNode.Parse(json)!;
     }
 
     internal static string With(string keys) =>

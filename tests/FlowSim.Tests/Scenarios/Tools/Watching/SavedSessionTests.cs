@@ -21,6 +21,71 @@ public sealed class SavedSessionTests
         Assert.That(Notices(session), notice is "" ? Is.Empty : Does.Contain(notice));
     }
 
+    [TestCase("x", "y", "2s", "y")]
+    [TestCase("two", "one", "2s", "two")]
+    [TestCase("x", "y", "1s", null)]
+    public void Pins_follow_their_scenario_s_content_or_wait(string first, string second, string other, string? owner)
+    {
+        using LiveSession session = Open(Both(("one", "1s"), ("two", other)));
+        session.Set("KI", "0.1");
+        session.Pin();
+        Reload(session, first is "two" ? Both((first, "1s"), (second, other)) : Both((first, other), (second, "1s")));
+        Assert.That(Notices(session), Does.Contain(owner is null ? "has the scenario one" : $"called {owner}"));
+        foreach (string name in (string[])[first, second])
+        {
+            session.Select(name);
+            Assert.That(session.State.Edits.Pins, Has.Count.EqualTo(name == owner ? 1 : 0), name);
+        }
+
+        static string Both(params (string Name, string Timeout)[] all) => "format: 2\nscenarios:\n" + string.Concat(
+            all.Select(scenario => $"- {{ name: {scenario.Name}, question: Why, profile: mainnet-2024, seeds: [1], "
+                + $"duration: 9s, parameters: {{ hotstuff-min-timeout: {scenario.Timeout} }} }}\n"));
+    }
+
+    [Test]
+    public void The_base_follows_its_keys_if_the_sets_swap_names()
+    {
+        using LiveSession session = Open(Text);
+        Work(session);
+        Reload(session, With("sets: [ { name: b }, { name: a, KP: 1 } ]"));
+        Assert.That(session.State.Edits.From, Is.EqualTo("a"));
+    }
+
+    [Test]
+    public void A_damaged_session_is_named_and_not_offered()
+    {
+        using Tiny tiny = new(Text);
+        using LiveSession first = Start(tiny);
+        Work(first);
+        (string path, string saved) = (first.State.SavedAs!, File.ReadAllText(first.State.SavedAs!));
+        foreach ((string text, string damage) in ((string, string)[])
+        [
+            (saved.Replace("inputs:", "inpts:"), "no 'inputs'"), (saved.Replace("pins:", "pns:"), "checksum"),
+            (saved[..saved.IndexOf("      confirmations:", StringComparison.Ordinal)], "cut short"), ("", "cut short"),
+        ])
+        {
+            File.WriteAllText(path, text);
+            using LiveSession damaged = Start(tiny);
+            Assert.That(damaged.State.Offers, Is.Empty);
+            Assert.That(damaged.State.Notices.Single(), Does.Contain(path).And.Contain(damage));
+        }
+
+        File.WriteAllText(path, '\uFEFF' + saved.ReplaceLineEndings("\r\n"));
+        Assert.That(new SessionFiles(tiny.Results, tiny.Scenario).Find([]), Has.Length.EqualTo(1));
+    }
+
+    [Test]
+    public void An_invalid_value_keeps_nothing_else_from_the_saved_scenario()
+    {
+        using Tiny tiny = new(Text);
+        using LiveSession session = Start(tiny);
+        Work(session);
+        string[] before = Runs(session);
+        session.Set("hotstuff-min-timeout", "abc");
+        session.Load(() => ScenarioFile.Load(tiny.Scenario), new Selection(null, null, null));
+        Assert.That(Plan.Of(ScenarioFile.Load(session.State.SavedAs!)).Select(run => run.Id), Is.EqualTo(before));
+    }
+
     [Test]
     public void A_confirmation_of_other_inputs_is_named_and_returns_with_them()
     {
@@ -100,7 +165,7 @@ public sealed class SavedSessionTests
         CommandLine.Run(["run", namesake.Scenario, "--out", tiny.Results, "--workers", "1", "--seeds", "1"],
             TextWriter.Null, TextWriter.Null);
         Assert.That(File.ReadAllText(path), Is.EqualTo(saved));
-        Assert.That(new SessionFiles(tiny.Results, namesake.Scenario).Find(), Is.Empty);
+        Assert.That(new SessionFiles(tiny.Results, namesake.Scenario).Find([]), Is.Empty);
 
         using LiveSession last = Start(tiny);
         Assert.That(last.State.Offers, Has.Count.EqualTo(4));
@@ -119,7 +184,7 @@ public sealed class SavedSessionTests
         File.WriteAllText(path, newer);
         session.Set("KP", "4");
         Assert.That(File.ReadAllText(path), Is.EqualTo(newer));
-        Assert.That(new SessionFiles(tiny.Results, tiny.Scenario).Find().Single().Path,
+        Assert.That(new SessionFiles(tiny.Results, tiny.Scenario).Find([]).Single().Path,
             Is.EqualTo(session.State.SavedAs));
     }
 
