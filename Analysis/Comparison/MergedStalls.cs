@@ -21,7 +21,7 @@ internal static class MergedStalls
     /// <summary>The stalls of a run's health, and then those that only its other observers have.</summary>
     public static List<Stall> Merge(Measurement run)
     {
-        List<Stall> others = [.. Standstills(run)];
+        List<Stall> others = [.. Standstills(run), .. HealthIndicators.Of(run).ShortStalls];
         AddNew(others, Disrupted(run));
         AddNew(others, AtEnd(run));
         List<Stall> all = [.. HealthIndicators.Of(run).Stalls];

@@ -14,9 +14,6 @@ internal static class RunStalls
     /// are common after a few timeouts.</summary>
     public static readonly SimDuration ShortestHalt = DivergenceWindow.FollowUp.Times(1, 2);
 
-    /// <summary>Answers tell only longer stalls.</summary>
-    public static readonly SimDuration ShortestTold = SimDuration.FromSeconds(10);
-
     private static readonly ConditionalWeakTable<Measurement, RunStall[]> Lists = [];
 
     /// <summary>A run's stalls, in the order in which they began.</summary>
@@ -35,7 +32,7 @@ internal static class RunStalls
 
     /// <summary>The planned pauses, or the other stalls that are no part of a halt.</summary>
     public static IEnumerable<RunStall> Told(Measurement run, bool isPlanned) => Of(run)
-        .Where(one => one.Length.Seconds.Value > ShortestTold.TotalSeconds && one.IsPlanned == isPlanned)
+        .Where(one => one.Length.Seconds.Value > Stall.ShortestTold.TotalSeconds && one.IsPlanned == isPlanned)
         .Where(IsOfItsOwn);
 
     public static RunStall? Longest(Measurement run, bool isPlanned) =>
@@ -44,7 +41,7 @@ internal static class RunStalls
     /// <summary>Each stage's longest stall, and its longest planned pause. Clients notice a stall of execution as one
     /// of sealing, so that counts too.</summary>
     public static IEnumerable<RunStall> LongestByStage(Measurement run) => Of(run)
-        .Where(stall => stall.Length.Seconds.Value > ShortestTold.TotalSeconds
+        .Where(stall => stall.Length.Seconds.Value > Stall.ShortestTold.TotalSeconds
             && (IsOfItsOwn(stall) || stall.Follows is SymptomKind.ExecutionStall))
         .GroupBy(stall => (stall.Stage, stall.IsPlanned))
         .Select(same => same.MaxBy(stall => stall.Length.Seconds.Value)!);
@@ -139,7 +136,7 @@ internal static class RunStalls
 
     /// <summary>Whether a stall had begun for a reason of its own before an earlier stage stalled too.</summary>
     private static bool Precedes(RunStall stall, RunStall other) => stall.Stage.Follows(other.Stage)
-        && stall.Simulated.From + ShortestTold < other.Simulated.From
+        && stall.Simulated.From + Stall.ShortestTold < other.Simulated.From
         && stall.Cause is { } own && own.Cause != other.Cause?.Cause;
 
     /// <summary>The first stage whose own outages leave less than a minute of a stall unexplained.</summary>

@@ -19,6 +19,10 @@ internal sealed record Health
     /// <summary>The longest stalls of each stage that last a minute, or may do so in real time.</summary>
     public IReadOnlyList<Stall> Stalls { get; init; } = [];
 
+    /// <summary>The longest other stall of execution, and its longest other planned pause. Disruptions have the short
+    /// stalls of the other stages.</summary>
+    public IReadOnlyList<Stall> ShortStalls { get; init; } = [];
+
     /// <summary>The stalls of sealing in which operators made a repair.</summary>
     public IReadOnlyList<Outage> Repairs { get; init; } = [];
 
@@ -116,6 +120,9 @@ internal sealed record PoolDrops(long Submitted, long ByTransactionPools, long B
 /// <param name="IsOpen">Whether it lasted to the end of the run.</param>
 internal sealed record Stall(StalledStage Of, SimTime? From, SimDuration Length, bool IsOpen)
 {
+    /// <summary>Answers tell only longer stalls.</summary>
+    public static readonly SimDuration ShortestTold = SimDuration.FromSeconds(10);
+
     /// <summary>The pause that the plan has at this time; null for none.</summary>
     public PauseBudget? Planned { get; init; }
 

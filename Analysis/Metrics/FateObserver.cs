@@ -100,7 +100,11 @@ internal sealed class FateObserver : IMeter
         while (planned.TryPeek(out var due) && due.At <= now)
         {
             (Watch own, bool isCut) = (nodes[planned.Dequeue().Node], due.Kind is FateKind.CutOff);
-            if (isCut && (!own.IsUp || own.Open is not null || highest - own.Height < CourseRecorder.Far)) continue;
+            if (isCut && (!own.IsUp || highest - own.Height < CourseRecorder.Far)) continue;
+
+            // A node that restarts while it is cut off is back only when the cut ends.
+            if (isCut && own.Open is { } open && !(open.BackAt is { } back && selection.IsCutOff(due.Node, back)))
+                continue;
             own.Begin(due.Kind, due.At, isRandom: false);
             own.AwaitsOperator |= due.Kind is FateKind.Late;
             own.AwaitsSnapshot |= due.Kind is FateKind.Joining && spec.Protocol is not null;

@@ -41,7 +41,7 @@ internal sealed class HealthObserver : IMeter
         // Only an operator's wait can stretch a short stall to a minute.
         SimDuration shortest = spec.Upgrade is null ? EndedOutages.Shortest : StallTracker.Onset;
         finalization = new Progress(StalledStage.Finalization, shortest, stalls);
-        execution = new Progress(StalledStage.Execution, shortest, stalls);
+        execution = new Progress(StalledStage.Execution, StallTracker.Onset, stalls);
         sealing = new Progress(StalledStage.Sealing, shortest, stalls);
         offline = new OfflineNodes(spec);
         pauses = new PlannedPauses(spec, offline);
@@ -131,6 +131,8 @@ internal sealed class HealthObserver : IMeter
             {
                 End = end,
                 Stalls = kept,
+                ShortStalls = [.. all.Except(kept).Where(IsShortStallOfExecution)
+                    .OrderByDescending(stall => stall.Length).DistinctBy(stall => stall.Planned is null)],
                 Repairs = repairs,
                 RealTimeBlocks = RealTimeBlocks.Of(run, spec),
                 Waits = [.. Relevant(waits, kept, run.Disruptions!)],
@@ -163,6 +165,10 @@ internal sealed class HealthObserver : IMeter
         {
             Endless = [.. clients.Endless.Concat(periods.Endless).Where(one => one.Waits.Share > 0)],
         };
+
+    /// <summary>The wait for the first block is no stall.</summary>
+    private static bool IsShortStallOfExecution(Stall stall) =>
+        stall.Of is StalledStage.Execution && stall.From > SimTime.Zero && stall.Length > Stall.ShortestTold;
 
     private static bool Bears(OperatorWait wait, Stall stall) => wait.BearsOn(stall.Of, stall.During!.Value);
 

@@ -37,6 +37,11 @@ internal sealed class SingledOutNodes(RunSpec spec)
     public bool IsHeldOffline(int node, SimTime at) =>
         faults.Any(fault => fault.Nodes.Contains(node) && fault.During.Contains(at));
 
+    public bool IsCutOff(int node, SimTime at) => CutsOf(node).Any(cut => cut.During.Contains(at));
+
+    private IEnumerable<LinkFault> CutsOf(int node) =>
+        spec.LinkFaults.Where(fault => fault.LosesAll && fault.Receivers.Contains(node));
+
     /// <summary>The event that a node's notice begins, and whether such events are random; null for none.</summary>
     public (FateKind Kind, bool IsRandom)? Find(int node, Notice notice, SimTime at)
     {
@@ -78,10 +83,9 @@ internal sealed class SingledOutNodes(RunSpec spec)
         if (spec.Upgrade?.Late?.Nodes.Contains(node) is true) yield return (SimTime.Zero, FateKind.Late);
         foreach (NodeFault fault in faults.Where(fault => fault.Nodes.Contains(node)))
             yield return (fault.During.From, FateKind.Offline);
-        LinkFault[] cuts = [.. spec.LinkFaults.Where(fault => fault.LosesAll && fault.Receivers.Contains(node))];
-        foreach (SimTime end in cuts.Select(cut => cut.During.Until).Distinct())
+        foreach (SimTime end in CutsOf(node).Select(cut => cut.During.Until).Distinct())
         {
-            if (!cuts.Any(cut => cut.During.Contains(end))) yield return (end, FateKind.CutOff);
+            if (!IsCutOff(node, end)) yield return (end, FateKind.CutOff);
         }
     }
 }

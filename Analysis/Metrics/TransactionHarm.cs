@@ -61,7 +61,7 @@ internal sealed class TransactionHarm(TransactionAccount account)
         if (isHarmed && sealedAfter is not null) sealedLate++;
         if (isSlow) slow++;
         if (isSlow && sealedAfter is null) overdue++;
-        if ((isSlow || sealedAfter is not null) && took > longest) longest = took;
+        if (!hasFailed && took > longest) longest = took;
     }
 
     /// <summary>The share of all transactions that were refused; null without any.</summary>

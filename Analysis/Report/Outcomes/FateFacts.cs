@@ -21,8 +21,8 @@ internal static class FateFacts
         from sample in result.Samples
         let all = FateText.Find(sample.Runs)
         from nodes in all
-        where IsNews(nodes) && !Flatters(nodes, all)
-        let ofKind = Array.FindAll(all, other => other.Key.Kind == nodes.Key.Kind && IsNews(other))
+        where IsNews(nodes, all) && !Flatters(nodes, all)
+        let ofKind = Array.FindAll(all, other => other.Key.Kind == nodes.Key.Kind && IsNews(other, all))
         where ofKind.Length <= MostEndings || nodes == ofKind[0]
         group (sample, nodes: ofKind.Length <= MostEndings ? nodes : nodes.WithoutTimes()) by nodes.Key into same
         orderby same.Key descending
@@ -40,18 +40,19 @@ internal static class FateFacts
     }
 
     /// <summary>The findings name stuck nodes, and count those that diverged after random events. That a fault outlasts
-    /// the run is the file's own input.</summary>
-    private static bool IsNews(FateText nodes) => nodes.Key switch
+    /// the run is the file's own input, but beside nodes that came back, it would seem that all did.</summary>
+    private static bool IsNews(FateText nodes, FateText[] all) => nodes.Key switch
     {
         { Ending: FateEnding.Stuck } or { IsRandom: true, Ending: >= FateEnding.Repaired } => false,
-        { Kind: FateKind.Offline, Ending: FateEnding.Offline, IsBack: false } => false,
+        { Kind: FateKind.Offline, Ending: FateEnding.Offline, IsBack: false } =>
+            !nodes.Key.IsRandom && all.Any(other => other.Key is { Kind: FateKind.Offline, IsBack: true }),
         _ => true,
     };
 
     /// <summary>Nobody chose the nodes of random events, so those that caught up would pass for all of them.</summary>
     private static bool Flatters(FateText nodes, FateText[] all) =>
         nodes.Key is { IsRandom: true, Ending: FateEnding.CaughtUp }
-        && all.Any(other => other.Key.Kind == nodes.Key.Kind && other.Key.IsRandom && !IsNews(other));
+        && all.Any(other => other.Key.Kind == nodes.Key.Kind && other.Key.IsRandom && !IsNews(other, all));
 
     private static Fact Describe(ScopedRuns sample, Dictionary<FindingScope, FateText> groups)
     {
@@ -63,7 +64,7 @@ internal static class FateFacts
 
             // Shorter times do not differ in any way that matters.
             Size = own.LongestCatchUp is { } seconds
-                ? Figure.Duration(Math.Max(seconds, RunStalls.ShortestTold.TotalSeconds / Factor))
+                ? Figure.Duration(Math.Max(seconds, Stall.ShortestTold.TotalSeconds / Factor))
                 : null,
             Runs = own.Runs == sample.Runs.Count ? "" : Invariant($" in {own.Runs} of {sample.Runs.Count} runs"),
             Metric = hasCaughtUp && own.LongestCatchUp is not null ? FateObserver.CatchUpTime.Name : null,

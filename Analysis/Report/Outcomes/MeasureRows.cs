@@ -69,9 +69,9 @@ internal sealed class MeasureRows(ScenarioResult result)
             // Only a finalized block seals another.
             StalledStage.Sealing when Has(StalledStage.Finalization) => "as finalization",
 
-            // Execution needs new blocks, but no finalized ones. And one diverged node may execute through a pause.
-            StalledStage.Execution when Has(isPlanned ? StalledStage.Sealing : StalledStage.Finalization) =>
-                OutcomeRows.Unknown,
+            // One diverged node may execute through a pause. Runs without fates store no short stall of execution.
+            StalledStage.Execution when (Has(StalledStage.Sealing) || Has(StalledStage.Finalization))
+                && (isPlanned || !HoldsInAll(scope, run => run.Health?.Nodes is not null)) => OutcomeRows.Unknown,
             _ => SymptomText.None,
         };
 

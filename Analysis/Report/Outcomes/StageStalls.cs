@@ -44,6 +44,6 @@ internal sealed record StageStalls(ScopedRuns Sample, StalledStage Stage, bool I
 
     /// <summary>An obstacle to collection stalled nothing unless transactions waited.</summary>
     public static IEnumerable<RunStall> List(Measurement run) => RunStalls.Of(run).Where(stall =>
-        Stages.Contains(stall.Stage) && stall.Length.Seconds.Value > RunStalls.ShortestTold.TotalSeconds
+        Stages.Contains(stall.Stage) && stall.Length.Seconds.Value > Stall.ShortestTold.TotalSeconds
         && (stall.Stage is not StalledStage.Collection || RunStalls.Told(run, stall.IsPlanned).Contains(stall)));
 }

@@ -35,7 +35,10 @@ internal static class RunDelays
     {
         if (run.Health?.LongestWaits is not { } waits) return null;
         double reported = run.Find("tx-seal-p99") is { Bound: Bound.None } tail ? tail.Value : 0;
-        return ToFigure(new Bounded(Math.Max(waits.Seconds, reported), waits.Overdue > 0 ? Bound.AtLeast : Bound.None));
+
+        // Transactions wait longer still behind a stall that outlasts the run.
+        bool isOpen = waits.Overdue > 0 || RunStalls.Told(run, isPlanned: false).Any(stall => stall.IsOpen);
+        return ToFigure(new Bounded(Math.Max(waits.Seconds, reported), isOpen ? Bound.AtLeast : Bound.None));
     }
 
     public static Figure ToFigure(Bounded seconds) => seconds.Value < 9.95

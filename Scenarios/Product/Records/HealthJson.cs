@@ -15,7 +15,7 @@ internal static class HealthJson
         Keyless = "keyless", Overloads = "overloads", Load = "load", Drops = "drops",
         ErrorSeconds = "scheduleError_s", Clocks = "wrongClocks", Fates = "fates", Held = "heldRollouts",
         WorstLoss = "worstLoss", WorstScripts = "worstScripts", Nodes = "nodes", KeylessNames = "keylessNodes",
-        Longest = "longestWaits";
+        Longest = "longestWaits", ShortStalls = "shortStalls";
 
     public static JsonObject? Of(Health? health)
     {
@@ -26,6 +26,7 @@ internal static class HealthJson
                 : new JsonArray(health.HasIncorrectSeal, health.IncorrectSeals)),
             (Unverified, health.UnverifiedSeals == 0 ? null : health.UnverifiedSeals),
             (Stalls, Rows(health.Stalls, Row)),
+            (ShortStalls, Rows(health.ShortStalls, Row)),
             (Waits, Rows(health.Waits, one => new JsonArray(one.Of.ToString(), one.Kind.ToString(),
                 one.Effect.ToString(), one.From.Nanoseconds, one.Until.Nanoseconds))),
             (Fallback, health.Fallback is { } time ? new JsonArray(time.Value, time.Bound.ToString()) : null),
@@ -74,6 +75,7 @@ internal static class HealthJson
                 Member(Incorrect)?[1] is { ValueKind: JsonValueKind.Number } count ? count.GetInt32() : null,
             UnverifiedSeals = Member(Unverified)?.GetInt32() ?? 0,
             Stalls = List(Stalls, StallOf),
+            ShortStalls = List(ShortStalls, StallOf),
             Waits = List(Waits, row => new OperatorWait(Named<StalledStage>(row[0]), Named<WaitKind>(row[1]),
                 Named<WaitEffect>(row[2]), Time(row[3]), Time(row[4]))),
             Fallback = Member(Fallback) is { } time ? new Bounded(time[0].GetDouble(), Named<Bound>(time[1])) : null,

@@ -98,6 +98,6 @@ public sealed class SameRunsTests
             """).Scenarios[0].PartsShown();
 
         Assert.That(answer.CellsOf("Longest stall of sealing").Values, Is.EqualTo(["as finalization", "none"]));
-        Assert.That(answer.CellsOf("Longest stall of execution").Values, Is.EqualTo(["unknown", "none"]));
+        Assert.That(answer.CellsOf("Longest stall of execution").Values.First(), Does.Match(@"^3\d s$"));
     }
 }
