@@ -56,7 +56,7 @@ internal sealed class MeasureRows(ScenarioResult result)
 
     private OutcomeRow MakeRow(string label, StalledStage stage, bool isPlanned) => new(label,
         stalls[(stage, isPlanned)].ToDictionary(each => each.Sample.Scope, each => OutcomeCell.Of(each.Size,
-            each.Longest.Run.Key,
+            each.Longest.Run.Key, StageStalls.NameEvent(stage, isPlanned),
             each.Count.Share < 1 ? Invariant($" ({each.Count.Runs} of {each.Count.OfRuns})") : "")),
         scope => DescribeAbsence(scope, stage, isPlanned));
 

@@ -20,7 +20,7 @@ public sealed class CurveLevelTests
         Assert.That(brief.Answer, Does.Contain("too short to judge the epoch schedule at 800ms."));
 
         ScenarioResult longer = Run(Links, Sweep, NeededDuration.Of(brief)!.Trim('\''));
-        Assert.That(longer.Answer, Does.Match("^The epoch ran .* late at added link latency 800ms"));
+        Assert.That(longer.Answer, Does.Match("^The epoch was on course to end .* late at added link latency 800ms"));
         Assert.That(NeededDuration.Of(longer), Is.Null);
     }
 
