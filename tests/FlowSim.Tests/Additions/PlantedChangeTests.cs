@@ -7,10 +7,6 @@ namespace FlowSim.Tests.Additions;
 [Long]
 public sealed class PlantedChangeTests
 {
-    /// <summary>Asks for all changes, each with a build of its own. The count in docs/run-nightly.md is from such a
-    /// run.</summary>
-    private const string AllVariable = "FLOWSIM_PLANTED";
-
     /// <summary>Two leaders are away: timeouts grow only after many failed rounds, which a calm run does not have.
     /// </summary>
     private static readonly string Outage = Tiny.Text.Replace("consensus: 5", "consensus: 7", StringComparison.Ordinal)
@@ -70,8 +66,8 @@ public sealed class PlantedChangeTests
     [Test]
     public void Each_change_is_found_in_the_example_for_every_night()
     {
-        if (Environment.GetEnvironmentVariable(AllVariable) is not "1")
-            Assert.Ignore($"{AllVariable}=1 builds and compares a program with each change: half an hour.");
+        if (!GeneratedCases.AreAll)
+            Assert.Ignore("FLOWSIM_CASES=all builds and compares a program with each change: half an hour.");
         using ChangedSources sources = new();
         using (Assert.EnterMultipleScope())
         {

@@ -2,24 +2,19 @@ namespace FlowSim.Tests.Edges;
 
 /// <summary>Whatever the reader accepts runs to a result: exit codes 0, 1 or 2 only.</summary>
 /// <remarks>
-/// FLOWSIM_EDGES asks for more accepted values than a few, FLOWSIM_EDGES_SEED for others. Each place of each key has
-/// its turn before the first has it again; one where nothing is accepted has no other.
+/// FLOWSIM_CASES=5..1004 asks for 1,000 accepted values from the seed 5. Each place of each key has its turn before
+/// the first has it again; one where nothing is accepted has no other.
 /// </remarks>
 public sealed class EdgeTests
 {
     /// <summary>Tries for a value that is accepted, before the next place has its turn.</summary>
     private const int MostTries = 30;
 
-    private static int Asked(string variable, int otherwise) =>
-        int.TryParse(Environment.GetEnvironmentVariable(variable), CultureInfo.InvariantCulture, out int asked)
-            ? asked
-            : otherwise;
-
     [Test, Long]
     public void Every_accepted_value_runs_to_a_result()
     {
-        int seed = Asked("FLOWSIM_EDGES_SEED", 1);
-        int left = Asked("FLOWSIM_EDGES", Sizes.Of(20, full: 50));
+        int seed = GeneratedCases.Selected?.First() ?? 1;
+        int left = GeneratedCases.Selected?.Count() ?? Sizes.Of(20, full: 50);
         EditedWorlds worlds = new(seed);
         string[] places = [.. worlds.Places];
         new Random(seed).Shuffle(places);

@@ -16,13 +16,6 @@ internal sealed class Choices(int number)
 
     public static string Condition(string fault) => $"conditions: [{{ name: bad, faults: [{fault}] }}]";
 
-    /// <summary>The numbers that an environment variable selects, such as <c>0..299</c>; null if unset.</summary>
-    public static IEnumerable<int>? Numbers(string variable) =>
-        Environment.GetEnvironmentVariable(variable) is { Length: > 0 } range
-            && range.Split("..").Select(end => int.Parse(end, CultureInfo.InvariantCulture)).ToArray() is var ends
-            ? Enumerable.Range(ends[0], ends[^1] - ends[0] + 1)
-            : null;
-
     public int Below(int count) => (int)(luck.Draw(draws++) % (ulong)count);
 
     public bool Chance(int percent) => Below(100) < percent;

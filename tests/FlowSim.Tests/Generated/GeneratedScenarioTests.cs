@@ -2,8 +2,6 @@ namespace FlowSim.Tests.Generated;
 
 /// <summary>Valid scenarios that combine features run without an internal error, and all their outputs agree.
 /// </summary>
-/// <remarks>FLOWSIM_SCENARIOS in the environment selects other numbers for the long test: <c>7</c> or <c>0..299</c>.
-/// </remarks>
 public sealed class GeneratedScenarioTests
 {
     private const int All = 36;
@@ -11,7 +9,7 @@ public sealed class GeneratedScenarioTests
     /// <summary>The first scenarios of the shapes that have only consensus nodes.</summary>
     private static IEnumerable<int> Few => [0, 3];
 
-    private static IEnumerable<int> More => Choices.Numbers("FLOWSIM_SCENARIOS")
+    private static IEnumerable<int> More => GeneratedCases.Selected
         ?? Sizes.Of(OnePerShape, full: Enumerable.Range(0, All)).Except(Few);
 
     private static IEnumerable<int> OnePerShape =>

@@ -16,11 +16,11 @@ public sealed class NextRelease
     }
 
     /// <summary>Writes the folder plans beside the test assembly: the example scenarios and their run IDs.</summary>
-    /// <remarks>Planning all of them is slow, so it takes one template unless FLOWSIM_ALL_PLANS is 1.</remarks>
+    /// <remarks>Planning all of them is slow, so it takes one template unless FLOWSIM_CASES is all.</remarks>
     [Test]
     public void Write_the_run_ids()
     {
-        bool isWhole = Environment.GetEnvironmentVariable("FLOWSIM_ALL_PLANS") is "1";
+        bool isWhole = GeneratedCases.AreAll;
         IEnumerable<string> names =
             isWhole ? Repository.Files(".yaml", ".csv").Where(IsExample) : ["Scenarios/Templates/upgrade.yaml"];
         string folder = Path.Combine(TestContext.CurrentContext.TestDirectory, "plans");

@@ -1,14 +1,13 @@
 namespace FlowSim.Tests.Worlds;
 
 /// <summary>How many random worlds a test tries, and what may be asked of so many.</summary>
-/// <remarks>FLOWSIM_WORLDS in the environment sets how many.</remarks>
+/// <remarks>These tests count from 0, so they try all up to the last of the <see cref="GeneratedCases"/>.</remarks>
 internal static class TriedWorlds
 {
     private const int Many = 300;
 
     /// <summary>As many as were asked for, or else a few.</summary>
-    public static int Or(int few) => int.TryParse(Environment.GetEnvironmentVariable("FLOWSIM_WORLDS"),
-        NumberStyles.None, CultureInfo.InvariantCulture, out int asked) ? asked : few;
+    public static int Or(int few) => GeneratedCases.Selected?.Last() + 1 ?? few;
 
     /// <summary>As many as were asked for, or else one of the two <see cref="Sizes"/>.</summary>
     public static int Or(int usual, int full) => Or(Sizes.Of(usual, full));

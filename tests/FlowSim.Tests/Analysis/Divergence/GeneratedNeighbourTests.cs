@@ -4,7 +4,7 @@ using static System.FormattableString;
 namespace FlowSim.Tests.Divergence;
 
 /// <summary>With <c>observe</c> and <c>joiners.before</c>, no other set moves a set's window, halts or divergence.
-/// <c>FLOWSIM_NEIGHBOURS</c> sets the number of simulated studies, and gives each 20 seeds.</summary>
+/// Selected <see cref="GeneratedCases"/> have 20 seeds each.</summary>
 internal sealed class GeneratedNeighbourTests
 {
     private const string Nodes = "nodes: { consensus: 3, collection: 1, execution: 5, verification: 4, access: 1 }";
@@ -12,14 +12,11 @@ internal sealed class GeneratedNeighbourTests
     /// <summary>The standard errors beyond which a difference is no sampling error.</summary>
     private const double Beyond = 3;
 
-    private static readonly string? Asked = Environment.GetEnvironmentVariable("FLOWSIM_NEIGHBOURS");
-
     private const string Hcu = "strategies: hcu, verifiers: like-execution, ";
 
     private static readonly string[] Kinds = ["outage", "restores", "joiners", "rollout"];
 
-    private static IEnumerable<int> Simulated =>
-        Enumerable.Range(0, int.Parse(Asked ?? "1", CultureInfo.InvariantCulture));
+    private static IEnumerable<int> Simulated => GeneratedCases.Selected ?? [0];
 
     [Test]
     public void The_window_ends_equally_long_after_the_activation([Range(0, 7)] int number)
@@ -49,7 +46,7 @@ internal sealed class GeneratedNeighbourTests
     [Long, TestCaseSource(nameof(Simulated))]
     public void Halts_and_diverged_runs_stay_within_sampling_error(int number)
     {
-        bool isLarge = Asked is not null || Sizes.AreFull;
+        bool isLarge = GeneratedCases.Selected is not null || Sizes.AreFull;
         DivergenceArm alone = Mine(neighbour: null);
         foreach (string kind in isLarge ? Kinds : Kinds[..1])
         {

@@ -2,12 +2,10 @@ using static System.FormattableString;
 
 namespace FlowSim.Tests.Divergence;
 
-/// <summary>Simulated starts diverge as often as the formula says. <c>FLOWSIM_FORMULA_SEEDS</c> sets the sample size.
-/// </summary>
+/// <summary>Simulated starts diverge as often as the formula says.</summary>
 public sealed class RiskFormulaTests
 {
-    private static readonly string Seeds =
-        Environment.GetEnvironmentVariable("FLOWSIM_FORMULA_SEEDS") ?? Sizes.Of("3", full: "6");
+    private static readonly int Seeds = GeneratedCases.Selected?.Count() ?? Sizes.Of(3, full: 6);
 
     [TestCase(1e-5, 3_600, 0.0611), TestCase(0.01, 60, 0.6519), TestCase(0.01, 0, 0)]
     public void The_formula_counts_every_chunk_of_the_blocks_behind(double share, double seconds, double risk) =>

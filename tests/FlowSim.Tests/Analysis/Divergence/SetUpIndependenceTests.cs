@@ -3,8 +3,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Tests.Divergence;
 
-/// <summary>No figure of the default answer depends on what should not matter, unless it names its period.
-/// <c>FLOWSIM_SET_UPS</c> sets the number of random studies.</summary>
+/// <summary>No figure of the default answer depends on what should not matter, unless it names its period.</summary>
 [Long]
 public sealed class SetUpIndependenceTests
 {
@@ -17,8 +16,7 @@ public sealed class SetUpIndependenceTests
 
     private static readonly string[] Changes = ["another-set", "order", "window", "duration"];
 
-    private static IEnumerable<int> Studies => Enumerable.Range(0,
-        int.Parse(Environment.GetEnvironmentVariable("FLOWSIM_SET_UPS") ?? "2", CultureInfo.InvariantCulture));
+    private static IEnumerable<int> Studies => GeneratedCases.Selected ?? [0, 1];
 
     [TestCaseSource(nameof(Studies))]
     public void Only_figures_that_name_their_period_move(int number)

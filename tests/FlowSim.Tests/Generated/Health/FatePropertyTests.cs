@@ -13,10 +13,7 @@ public sealed class FatePropertyTests
     private static readonly (string Name, int Nodes)[] Roles =
         [("consensus", 4), ("collection", 4), ("access", 2), ("execution", 2), ("verification", 3)];
 
-    private static IEnumerable<int> Seeds => Enumerable.Range(0,
-        Environment.GetEnvironmentVariable("FLOWSIM_FATES") is { } count
-            ? int.Parse(count, CultureInfo.InvariantCulture)
-            : Sizes.Of(10, full: 60));
+    private static IEnumerable<int> Seeds => GeneratedCases.Selected ?? Enumerable.Range(0, Sizes.Of(10, full: 60));
 
     [TestCaseSource(nameof(Seeds))]
     public void The_fates_agree_with_the_chain_and_do_not_move_with_the_length(int seed)

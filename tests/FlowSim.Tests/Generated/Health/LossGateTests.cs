@@ -4,17 +4,14 @@ using static FlowSim.Tests.Generated.LoadedNetwork;
 
 namespace FlowSim.Tests.Generated;
 
-/// <summary>The same loss fails the same gate. <c>FLOWSIM_GATES</c> sets the number of generated harms.</summary>
+/// <summary>The same loss fails the same gate.</summary>
 public sealed class LossGateTests
 {
     private const string NoSymptoms = "expect: [ { metric: symptoms, max: 0, set: own } ]", Own = "{ name: own }";
     private const string Network = "nodes: { consensus: 4, collection: 2, execution: 2, verification: 3, access: 1 }";
     private const string Quick = "processing: { execute-transaction: 1ms }";
 
-    private static IEnumerable<int> Seeds => Enumerable.Range(0,
-        Environment.GetEnvironmentVariable("FLOWSIM_GATES") is { } count
-            ? int.Parse(count, CultureInfo.InvariantCulture)
-            : Sizes.Of(4, full: 24));
+    private static IEnumerable<int> Seeds => GeneratedCases.Selected ?? Enumerable.Range(0, Sizes.Of(4, full: 24));
 
     /// <remarks>One transaction is submitted in each second, and those of one period fail.</remarks>
     [TestCase(600, 0, 13, 13, 120)]

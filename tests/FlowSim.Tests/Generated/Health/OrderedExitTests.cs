@@ -3,11 +3,10 @@ using static FlowSim.Tests.Generated.Choices;
 namespace FlowSim.Tests.Generated;
 
 /// <summary>Exits that a scenario orders, and a single crash, are no crash loop.</summary>
-/// <remarks>FLOWSIM_EXITS in the environment selects other seeds: <c>7</c> or <c>100..249</c>.</remarks>
 [Long]
 public sealed class OrderedExitTests
 {
-    private static IEnumerable<int> Seeds => Numbers("FLOWSIM_EXITS") ?? Enumerable.Range(0, Sizes.Of(4, full: 8));
+    private static IEnumerable<int> Seeds => GeneratedCases.Selected ?? Enumerable.Range(0, Sizes.Of(4, full: 8));
 
     [TestCaseSource(nameof(Seeds))]
     public void Ordered_exits_are_no_crash_loop(int seed)

@@ -4,7 +4,6 @@ namespace FlowSim.Tests.Generated;
 
 /// <summary>The answer to a generated scenario shows the symptoms that the traces of its runs have, and no others.
 /// </summary>
-/// <remarks>FLOWSIM_SYMPTOMS in the environment selects other seeds: <c>7</c> or <c>100..249</c>.</remarks>
 [Long]
 public sealed class SymptomPropertyTests
 {
@@ -25,7 +24,7 @@ public sealed class SymptomPropertyTests
         full: Enumerable.Range(0, Count));
 
     private static IEnumerable<int> Seeds =>
-        Choices.Numbers("FLOWSIM_SYMPTOMS") ?? Usual.Union([SplitStall, RejectedProposal]);
+        GeneratedCases.Selected ?? Usual.Union([SplitStall, RejectedProposal]);
 
     [TestCaseSource(nameof(Seeds))]
     public void An_answer_shows_the_symptoms_of_its_runs_and_no_others(int seed)

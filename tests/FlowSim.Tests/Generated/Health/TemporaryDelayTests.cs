@@ -4,7 +4,6 @@ using static System.FormattableString;
 namespace FlowSim.Tests.Generated;
 
 /// <summary>Generated disturbances, in runs that end just after them and much later.</summary>
-/// <remarks>FLOWSIM_DELAYS selects others, as in <c>0..299</c>.</remarks>
 [Long]
 public sealed class TemporaryDelayTests
 {
@@ -22,7 +21,7 @@ public sealed class TemporaryDelayTests
     ];
 
     private static IEnumerable<int> Seeds =>
-        Choices.Numbers("FLOWSIM_DELAYS") ?? Enumerable.Range(0, Sizes.Of(8, full: 64));
+        GeneratedCases.Selected ?? Enumerable.Range(0, Sizes.Of(8, full: 64));
 
     [TestCaseSource(nameof(Seeds))]
     public void No_duration_is_off_schedule_after_one_disturbance(int seed)

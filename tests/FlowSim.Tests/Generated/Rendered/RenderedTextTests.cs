@@ -1,13 +1,12 @@
 namespace FlowSim.Tests.Generated;
 
 /// <summary>The rules of an answer's layout hold for generated studies of every kind.</summary>
-/// <remarks>FLOWSIM_RENDERED in the environment selects other seeds: <c>7</c> or <c>34..101</c>.</remarks>
 [Long]
 public sealed class RenderedTextTests
 {
     internal static IEnumerable<int> AllSeeds => AnyStudy.Usual.Union(Seeds);
 
-    private static IEnumerable<int> Seeds => Choices.Numbers("FLOWSIM_RENDERED")
+    private static IEnumerable<int> Seeds => GeneratedCases.Selected
         ?? Sizes.Of(AnyStudy.Usual, full: Enumerable.Range(0, 2 * AnyStudy.Kinds));
 
     /// <summary>One case checks all rules, so that no test waits while another simulates its study.</summary>

@@ -93,7 +93,7 @@ public sealed class BeginningTests
     /// <summary>The options that select the runs to simulate.</summary>
     private static string[] PartOf(string kind, PlannedRun first)
     {
-        if (Environment.GetEnvironmentVariable("FLOWSIM_WHOLE_TEMPLATES") is "1") return [];
+        if (GeneratedCases.AreAll) return [];
         string[] seed = ["--seed", "1", "--workers", "1"];
         // The whole table of limitations is in scenarios.yaml.
         if (kind is "limitations") return [.. seed, "--set", "hcu-today+as-planned+1"];

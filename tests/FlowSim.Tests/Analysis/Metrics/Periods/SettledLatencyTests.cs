@@ -4,12 +4,11 @@ using Choices = FlowSim.Tests.Generated.Choices;
 namespace FlowSim.Tests.Periods;
 
 /// <summary>Generated disturbed studies, each against one four times as long and an undisturbed one.</summary>
-/// <remarks>FLOWSIM_PERIODS selects others, as in <c>0..29</c>.</remarks>
 [Long]
 public sealed class SettledLatencyTests
 {
     private static IEnumerable<int> Numbers =>
-        Choices.Numbers("FLOWSIM_PERIODS") ?? Sizes.Of([5], full: Enumerable.Range(0, 30));
+        GeneratedCases.Selected ?? Sizes.Of([5], full: Enumerable.Range(0, 30));
 
     [TestCaseSource(nameof(Numbers))]
     public void Neither_a_verdict_nor_a_settled_latency_depends_on_the_length(int number)

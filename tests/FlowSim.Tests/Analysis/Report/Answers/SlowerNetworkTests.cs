@@ -4,7 +4,7 @@ using static FlowSim.Tests.Scenarios.Inputs.SomeInputs;
 
 namespace FlowSim.Tests.Answers;
 
-/// <summary>Nothing wins by being slower. <c>FLOWSIM_SLOWER</c> sets the number of generated studies.</summary>
+/// <summary>Nothing wins by being slower.</summary>
 public sealed class SlowerNetworkTests
 {
     private const string P50 = "wait-to-finality-p50", Runtime = "protocol-runtime";
@@ -30,10 +30,8 @@ public sealed class SlowerNetworkTests
             "duration: 3m, faults: [{ slow-link: { extra: 1ms }, during: 30s..1m }]"),
     ];
 
-    private static IEnumerable<int> Seeds => Enumerable.Range(0,
-        Environment.GetEnvironmentVariable("FLOWSIM_SLOWER") is { } count
-            ? int.Parse(count, CultureInfo.InvariantCulture)
-            : Sizes.Of(Inputs.Length, full: 3 * Inputs.Length));
+    private static IEnumerable<int> Seeds =>
+        GeneratedCases.Selected ?? Enumerable.Range(0, Sizes.Of(Inputs.Length, full: 3 * Inputs.Length));
 
     [TestCaseSource(nameof(Seeds)), Long]
     public void A_worse_network_never_wins(int seed)

@@ -5,14 +5,13 @@ namespace FlowSim.Tests.Generated;
 
 /// <summary>A generated lone set's control says what the file without its faults says, and changes nothing else.
 /// </summary>
-/// <remarks>FLOWSIM_OUTCOMES in the environment selects other seeds: <c>7</c> or <c>8..59</c>.</remarks>
 [Long]
 public sealed class ControlPropertyTests
 {
     private static readonly string[] Roles = ["consensus", "collection", "execution", "verification", "access"];
 
     private static IEnumerable<int> Seeds =>
-        Numbers("FLOWSIM_OUTCOMES") ?? Enumerable.Range(0, Sizes.Of(4, full: 40));
+        GeneratedCases.Selected ?? Enumerable.Range(0, Sizes.Of(4, full: 40));
 
     [TestCaseSource(nameof(Seeds))]
     public void Each_column_is_the_table_of_its_own_file(int seed)

@@ -4,7 +4,6 @@ using static FlowSim.Tests.Generated.Choices;
 namespace FlowSim.Tests.Generated;
 
 /// <summary>Generated scenarios that name no metric say what their data files and their runs' stories do.</summary>
-/// <remarks>FLOWSIM_OUTCOMES in the environment selects other seeds: <c>7</c> or <c>8..59</c>.</remarks>
 [Long]
 public sealed class OutcomePropertyTests
 {
@@ -17,7 +16,7 @@ public sealed class OutcomePropertyTests
     private static readonly Func<Choices, string[]>[] Kinds = [Faults, Script, Study, Compressed];
 
     private static IEnumerable<int> Seeds =>
-        Numbers("FLOWSIM_OUTCOMES") ?? Enumerable.Range(0, Sizes.Of(Kinds.Length, full: 40));
+        GeneratedCases.Selected ?? Enumerable.Range(0, Sizes.Of(Kinds.Length, full: 40));
 
     [TestCaseSource(nameof(Seeds))]
     public void The_outcomes_are_those_of_the_data_and_the_stories_also_from_shards(int seed)

@@ -110,7 +110,6 @@ public sealed class StudyRecoveryTests
         world.AssertRecovered();
     }
 
-    /// <summary>FLOWSIM_RECOVERIES sets the number of random studies.</summary>
     [TestCaseSource(nameof(Seeds)), Long]
     public void Every_outage_ends_and_no_repaired_node_stays_diverged(int seed)
     {
@@ -141,6 +140,5 @@ public sealed class StudyRecoveryTests
             Assert.That(world.Measured["recovery-sporks"], Is.Zero, study);
     }
 
-    private static IEnumerable<int> Seeds() => Enumerable.Range(1,
-        int.Parse(Environment.GetEnvironmentVariable("FLOWSIM_RECOVERIES") ?? "12", CultureInfo.InvariantCulture));
+    private static IEnumerable<int> Seeds() => GeneratedCases.Selected ?? Enumerable.Range(1, 12);
 }

@@ -23,11 +23,8 @@ public sealed class DataFuzzTests
             MetricTests.Text(time => time.ToString(CultureInfo.InvariantCulture)),
             MetricTests.Grafana("consensus_hotstuff_cur_view"),
         ];
-        int rounds = Environment.GetEnvironmentVariable("FLOWSIM_FIT_STUDY") is "1"
-            ? 20_000
-            : Sizes.Of(600, full: 1_600);
         (int read, int refused) = (0, 0);
-        for (int seed = 0; seed < rounds; seed++)
+        foreach (int seed in GeneratedCases.Selected ?? Enumerable.Range(0, Sizes.Of(600, full: 1_600)))
         {
             Random random = new(seed);
             StringBuilder text = new(samples[seed % samples.Length]);
@@ -59,6 +56,6 @@ public sealed class DataFuzzTests
             }
         }
 
-        Assert.That(Math.Min(read, refused), Is.GreaterThan(rounds / 20));
+        Assert.That(Math.Min(read, refused), Is.GreaterThan((read + refused) / 20));
     }
 }

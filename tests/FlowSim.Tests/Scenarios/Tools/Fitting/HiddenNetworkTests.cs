@@ -5,7 +5,7 @@ namespace FlowSim.Tests.Fitting;
 
 /// <summary>The error rate of <c>fit</c> on 40 simulated networks with hidden flags, gains or outages.</summary>
 /// <remarks>The table was fixed before any result was seen; do not adapt it to the fit. The suite runs three networks
-/// against three candidate models. With FLOWSIM_FIT_STUDY=k it runs all 40 against the whole profile.</remarks>
+/// against three candidate models. With FLOWSIM_CASES=k it runs all 40 against the whole profile.</remarks>
 public sealed class HiddenNetworkTests
 {
     private const string Longest = "cruise-ctl-max-view-duration";
@@ -65,8 +65,8 @@ public sealed class HiddenNetworkTests
     [Test, Long]
     public void Fit_is_rarely_certain_of_something_false()
     {
-        bool isWhole = int.TryParse(
-            Environment.GetEnvironmentVariable("FLOWSIM_FIT_STUDY"), CultureInfo.InvariantCulture, out int series);
+        bool isWhole = GeneratedCases.Selected is not null;
+        int series = GeneratedCases.Selected?.First() ?? 1;
         using Written files = new();
         InputFile profile = InputFile.BuiltIn("Profiles", "mainnet-2024.yaml");
         (int wrong, int right, int decided) = (0, 0, 0);
