@@ -5,6 +5,7 @@ namespace FlowSim.Liars;
 
 /// <summary>The configuration of a Byzantine behaviour. Each kind has its own file.</summary>
 /// <param name="Nodes">The Byzantine nodes.</param>
+[StoredAs("Liar")]
 internal abstract partial record Liar(NodeSet Nodes)
 {
     /// <summary>

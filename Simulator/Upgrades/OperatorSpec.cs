@@ -76,6 +76,7 @@ internal sealed record CrashRate(Role Role, SimDuration MeanBetween);
 /// <summary>An adoption class: how quickly a share of the operators upgrades after an announcement.</summary>
 /// <param name="SharePerMillion">Share of the operators, or nodes.</param>
 /// <param name="Delay">Time from the announcement to the upgrade.</param>
+[StoredAs("Habit")]
 internal sealed record Habit(long SharePerMillion, Quantiles Delay)
 {
     private const long Hour = 3600 * SimDuration.NanosecondsPerSecond;

@@ -164,6 +164,7 @@ internal sealed record RoleStops(
 /// <summary>A range of block offsets past a boundary, over which a role's nodes stop in turn.</summary>
 /// <param name="First">Where the first node stops.</param>
 /// <param name="Last">Where the last node stops; equal to the first when all stop at once.</param>
+[StoredAs("Stretch")]
 internal readonly record struct Stretch(ulong First, ulong Last)
 {
     /// <summary>How many blocks past the boundary a node stops.</summary>

@@ -159,7 +159,7 @@ internal static class ReleasedMembers
 
     /// <summary>A type's name in these lists.</summary>
     public static string NameOf(Type type) =>
-        type.DeclaringType is { } outer ? $"{NameOf(outer)}.{type.Name}" : type.Name;
+        (type.DeclaringType is { } outer ? $"{NameOf(outer)}." : "") + StoredAsAttribute.NameOf(type);
 
     private static HashSet<string> Parse(string text)
     {

@@ -63,7 +63,7 @@ public sealed class RunIdTests
             from type in Inputs()
             from field in Fields(type)
             where ItemOf(field) is not null && context.Create(field).ReadState is NullabilityState.Nullable
-            let name = $"{ReleasedMembers.NameOf(type)}.{field.Name.TrimStart('<').Split('>')[0]}"
+            let name = $"{ReleasedMembers.NameOf(type)}.{StoredAsAttribute.NameOf(field)}"
             where !ReleasedMembers.Fourth.Contains(name)
             select name, Is.EqualTo(["RunSpec.ImageProcessing"]),
             "null and an empty list would share a run id: make the list's default empty");
@@ -81,7 +81,7 @@ public sealed class RunIdTests
             : null;
 
     /// <summary>All types that a <see cref="RunSpec"/> can store member by member.</summary>
-    private static HashSet<Type> Inputs()
+    internal static HashSet<Type> Inputs()
     {
         HashSet<Type> found = [];
         Add(typeof(RunSpec));
