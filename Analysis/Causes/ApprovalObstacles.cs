@@ -72,7 +72,9 @@ internal sealed class ApprovalObstacles(RunSpec spec, NodeConditions nodes, Unse
     /// <summary>The obstacle if no executor serves the verifiers that need a chunk's data; otherwise null.</summary>
     private Blocker? Unserved(int chunk, int[] owing)
     {
-        NodeId[] clients = [.. owing.Where(node => StatusOf(node, chunk) <= ChunkStatus.AwaitsData)
+        NodeId[] clients = [.. owing
+            .Where(node => StatusOf(node, chunk) is ChunkStatus.None or ChunkStatus.AwaitsWorker
+                or ChunkStatus.AwaitsData)
             .Select(node => new NodeId(node))];
         int[] servers = Array.FindAll(executors, node => workers.ResultOf(node, result.BlockId)?.Id == result.Id);
         var absent =

@@ -9,7 +9,8 @@ namespace FlowSim.Analysis.Causes;
 /// <summary>Knows which consensus nodes have an epoch's random beacon key, and notes those that lack it.</summary>
 internal sealed class BeaconKeyWatch(RunSpec spec, CourseRecorder course)
 {
-    private readonly NodeFault[] losses = [.. spec.NodeFaults.Where(fault => fault.Effect.Loses > DiskLoss.Nothing)];
+    private readonly NodeFault[] losses =
+        [.. spec.NodeFaults.Where(fault => fault.Effect.Loses is not DiskLoss.Nothing)];
 
     /// <summary>When each node last got a share, by the group keys that the run's DKGs made.</summary>
     private readonly Dictionary<ulong, Dictionary<int, SimTime>> shares = [];

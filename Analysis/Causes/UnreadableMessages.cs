@@ -56,13 +56,15 @@ internal sealed class UnreadableMessages(RunSpec spec, NodeConditions nodes)
     private bool CanProlong((int Receiver, int Sender, MessageKind Kind) link, StallCause wait) => link.Kind switch
     {
         // Consensus also needs pending blocks, but the later stages only finalized ones.
-        >= MessageKind.SyncRequest and <= MessageKind.BlockResponse when IsOfPipeline(wait) =>
+        MessageKind.SyncRequest or MessageKind.SyncResponse or MessageKind.RangeRequest or MessageKind.BatchRequest
+            or MessageKind.BlockResponse when IsOfPipeline(wait) =>
             IsBehind(link.Receiver) || IsBehind(link.Sender),
         MessageKind.ClusterSync => !IsOfPipeline(wait),
         // A collection node proposes the transactions that it could not pass on.
         MessageKind.Offer => false,
-        >= MessageKind.Submission and <= MessageKind.Pledge => wait is StallCause.NotForwarded,
-        >= MessageKind.Receipt and <= MessageKind.ReceiptResponse => wait is StallCause.ReceiptsNotIncluded,
+        MessageKind.Submission or MessageKind.Acceptance or MessageKind.Pledge => wait is StallCause.NotForwarded,
+        MessageKind.Receipt or MessageKind.ReceiptRequest or MessageKind.ReceiptResponse =>
+            wait is StallCause.ReceiptsNotIncluded,
         MessageKind.Approval or MessageKind.ApprovalRequest =>
             wait is StallCause.LostApprovals or StallCause.SealNotIncluded,
         _ => true,

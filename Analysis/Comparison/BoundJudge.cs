@@ -91,6 +91,7 @@ internal sealed record BoundJudge(bool IsExpectation)
     /// <summary>A run that ended before its rollout keeps its value and a miss, but confirms nothing.</summary>
     private static RunCheck Unconfirmed(RunCheck check, bool awaitsLaggingNode)
     {
+        // A cause that is listed earlier takes precedence.
         if (check.Found.Cause < UnknownCause.UnfinishedRollout) return check;
         return check with
         {

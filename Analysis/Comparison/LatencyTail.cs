@@ -38,6 +38,7 @@ internal sealed record LatencyTail(PeriodMetric Quantile, Period? Period, IReadO
     public double WaitsIn(double seconds)
     {
         // One stall makes about a scale's worth of waits too long. Transactions may be further apart than that.
+        // LatencyKind lists the waits of blocks before those of transactions.
         double apart = Quantile.Kind < LatencyKind.TxSubmission ? Scale
             : Math.Max(Scale, 1 / Typical(run => run[PipelineMetrics.Throughput.Name]));
         return (1 - Quantile.Level) * seconds / apart;

@@ -137,6 +137,7 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     /// for that long, which stops sealing a little later.</summary>
     private static RunStall? OngoingAt(Measurement run, SimTime at)
     {
+        // The enum has finalization before sealing, which cannot go on without it.
         RunStall[] ongoing = [.. RunStalls.Of(run).Where(one => one.CanHalt && Lasts(one.Simulated.During, at, default))
             .OrderBy(one => one.Stage)];
         if (Array.Find(ongoing, one => Lasts(one.Simulated.During, at, RunStalls.ShortestHalt)) is { } old) return old;

@@ -23,6 +23,7 @@ internal sealed record ShortTail(double Waits, double? NeededSeconds)
     {
         if (LatencyTail.Of(metric, runs) is not { } tail) return null;
         if (EndlessQuantiles.InMedianRun(runs, metric) is not null) return null;
+        // LatencyKind lists together the waits from a submission that include the collection.
         bool includesCollection = tail.Quantile.Kind is >= LatencyKind.TxFinality and <= LatencyKind.ToldSealed;
         int losing = runs.Count(run => KeepsLosingViews(run) || (includesCollection && run.ClustersKeepLosingViews));
         if (2 * losing < runs.Count) return null;

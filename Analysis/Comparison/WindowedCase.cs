@@ -43,7 +43,7 @@ internal sealed record WindowedCase(
     RunKey Run, DivergenceCase Case, CaseOutcome Outcome, bool DivergedInWindow, SimTime RunEnd)
 {
     /// <summary>Whether the case is in a rate's denominator.</summary>
-    public bool IsCounted => Outcome <= CaseOutcome.Censored;
+    public bool IsCounted => Outcome is CaseOutcome.Diverged or CaseOutcome.NotDiverged or CaseOutcome.Censored;
 
     /// <summary>Whether the node was stuck when the window closed, whenever the case began.</summary>
     internal bool StuckInWindow { get; init; }

@@ -1,6 +1,7 @@
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>Why progress stopped. Run records and result.json store the name.</summary>
+/// <summary>Why progress stopped. Run records and result.json store the name. Of the causes that keep a result's
+/// chunks unverified, the first in this order is reported.</summary>
 internal enum StallCause : byte
 {
     /// <summary>The record has no cause for the stall.</summary>

@@ -28,7 +28,8 @@ public enum DecisionOutcome
     Unranked,
 }
 
-/// <summary>A set's standing in a decision, the best first.</summary>
+/// <summary>A set's standing in a decision, the best first. Rankings sort by this order, and all places from
+/// <see cref="BreaksLimit"/> on rule a set out.</summary>
 public enum SetPlace
 {
     Winner,
@@ -63,6 +64,9 @@ public sealed record PlacedSet(string Set, SetPlace Place, IReadOnlyList<string>
     internal IReadOnlyList<Harm> HarmKinds { get; init; } = [];
 
     internal bool IsEligible => Place is SetPlace.Winner or SetPlace.Unbeaten or SetPlace.Beaten;
+
+    /// <summary>Missing runs and an unconfirmed limit rule no set out, as more runs may make it eligible.</summary>
+    internal bool IsRuledOut => Place is SetPlace.BreaksLimit or SetPlace.Halts or SetPlace.SealsIncorrectly;
 }
 
 /// <summary>The recommendation or tie among parameter sets. All commands decide by the same rule.</summary>

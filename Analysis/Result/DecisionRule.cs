@@ -212,7 +212,7 @@ internal sealed partial class DecisionRule
     /// values.
     /// </summary>
     private SetPlace PlaceAtWorst(PlacedSet set, string[] eligible) =>
-        set.Place is SetPlace.Winner or >= SetPlace.BreaksLimit ? set.Place
+        set.Place is SetPlace.Winner || set.IsRuledOut ? set.Place
         : limits?.Sets.Any(one => one.Set == set.Set && one.Breaches.Any(breach => breach.IsBeyondAtWorst)) is true
             ? SetPlace.BreaksLimit
         : Trails(set.Set, eligible) ? SetPlace.Beaten

@@ -90,7 +90,10 @@ public sealed record LimitationsResult(IReadOnlyList<MechanismResult> Mechanisms
         Mechanisms.FirstOrDefault(one => one.InFlowGo == FlowGoSupport.Yes, Mechanisms[0]);
 
     internal MechanismResult? Repair => Current.With(OrderingOutcome.Diverges).Length == 0 ? null : Mechanisms
-        .Where(one => one.Orderings.Count(of => of.Outcome < OrderingOutcome.Stuck) == Ordering.All.Count)
-        .OrderBy(one => (one.Strategy != Current.Strategy, one.Assumes.Count))
-        .FirstOrDefault();
+        .Where(IsAlwaysSafe).OrderByDescending(mechanism => mechanism.Strategy == Current.Strategy)
+        .ThenBy(mechanism => mechanism.Assumes.Count).FirstOrDefault();
+
+    /// <summary>An order that was not simulated is not known to be safe.</summary>
+    private static bool IsAlwaysSafe(MechanismResult mechanism) => Ordering.All.Count
+        == mechanism.Orderings.Count(result => result.Outcome is OrderingOutcome.Correct or OrderingOutcome.Stops);
 }

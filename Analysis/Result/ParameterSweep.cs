@@ -38,7 +38,7 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
         // The stored drawbacks are those of the leaders, and of the last value before a broken limit.
         return swept.Any(BreaksLimit) ? result with { Drawbacks = [.. result.Drawbacks.Union(costs)] } : result;
 
-        bool BreaksLimit(string set) => decision.PlaceOf(set).Place >= SetPlace.BreaksLimit
+        bool BreaksLimit(string set) => decision.PlaceOf(set).IsRuledOut
             && result.Limits.Any(limit => limit.Set == set && limit.State is not LimitState.Met);
 
         IReadOnlyList<Drawback> CostsOf(string set, string? reference)
@@ -56,7 +56,7 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
     /// threshold, and then the other end of the range. Null if there is no other.</summary>
     public string? ReferenceFor(string threshold, ScenarioResult result) =>
         new[] { result.Sets[0], Range[0], Range[^1] }.FirstOrDefault(set =>
-            set != threshold && result.Decision!.PlaceOf(set).Place < SetPlace.BreaksLimit);
+            set != threshold && !result.Decision!.PlaceOf(set).IsRuledOut);
 
     /// <summary>Finds the range around the baseline or, if that does not meet the limits, around the best value.
     /// </summary>
@@ -79,7 +79,6 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
                 .Select(side => side.End).Distinct()],
         };
 
-        string? FirstRuledOut(string[] outwards) =>
-            Array.Find(outwards, set => decision.PlaceOf(set).Place >= SetPlace.BreaksLimit);
+        string? FirstRuledOut(string[] outwards) => Array.Find(outwards, set => decision.PlaceOf(set).IsRuledOut);
     }
 }

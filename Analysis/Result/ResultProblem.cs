@@ -161,7 +161,8 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     internal SensitivityAnswer? Challenged { get; init; }
 
     /// <summary>Whether the chain did not stay live.</summary>
-    internal bool IsHalt => Kind is >= ProblemKind.ProtocolViolation and <= ProblemKind.ResumedHalt;
+    internal bool IsHalt => Kind is ProblemKind.ProtocolViolation or ProblemKind.Fork or ProblemKind.Halt
+        or ProblemKind.Stall or ProblemKind.SealingStall or ProblemKind.ResumedHalt;
 }
 
 /// <summary>An entry under <c>expect</c>. It is checked in all runs that the result covers.</summary>

@@ -48,6 +48,7 @@ internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IR
         ],
     };
 
+    /// <summary>The enum lists the indicators of health last.</summary>
     private static bool IsIndicator(NotStored gap) => gap >= Measures.NotStored.CollectionStalls;
 }
 

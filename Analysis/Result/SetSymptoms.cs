@@ -59,7 +59,7 @@ internal static class SetSymptoms
         return !IsRuledOut(rival) || IsRuledOut(set) || rival == result.Tune?.Today;
 
         bool IsRuledOut(string? name) =>
-            result.Decision?.Ranking.FirstOrDefault(one => one.Set == name) is { Place: >= SetPlace.BreaksLimit };
+            result.Decision?.Ranking.FirstOrDefault(one => one.Set == name) is { IsRuledOut: true };
     }
 
     private static bool Hides(SharedSymptom grave, SharedSymptom lesser) =>
