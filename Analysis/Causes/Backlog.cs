@@ -110,6 +110,7 @@ internal sealed class Backlog(LoadedStage stage, WorkUnit unit)
 
     private void Close(bool isOpen)
     {
+        // A few large items are an overload too, if their own work explains half of the backlog.
         bool isSpike = peak.Steps < 2 * FewestSteps && 2 * peak.Done.Work * SecondsPerWork >= peak.Level;
         Overload? overload = (IsGradual || isSpike) && peak.Offered.Seconds > 0 ? UpToPeak(isOpen) : null;
         if (overload?.BacklogSeconds >= LeastSeconds) found.Add(new BacklogGrowth(overload, largeAt));
@@ -143,6 +144,7 @@ internal sealed class Backlog(LoadedStage stage, WorkUnit unit)
         return peak.Done.Work / forWork * freeShare;
     }
 
+    /// <summary>If one step adds most of a backlog, it was a pause and shows no rate.</summary>
     private bool IsGradual => peak.Steps >= FewestSteps && 2 * peak.LargestGrowth <= peak.Level;
 
     private double PeakSeconds => peak.Level / (IsCounted ? peak.Done.Rate : 1);

@@ -133,6 +133,7 @@ internal sealed class OverloadWatch(RunSpec spec, Sealing.SealingSpec limits) : 
         while (unsealed.GetValueOrDefault(executedHeight + 1) is { FinalizedAt: { } final, ExecutedAt: { } done } block)
         {
             executedHeight++;
+            // A node that spent most of the time waiting for something else was not at its limit.
             bool wasBusy = done > final
                 && 2 * block.ExecutionTime.TotalSeconds >= execution.SecondsSinceDeparture(done);
             execution.AddItem(final, SimTime.Max(final, done), block.Transactions,
@@ -147,6 +148,7 @@ internal sealed class OverloadWatch(RunSpec spec, Sealing.SealingSpec limits) : 
         {
             if (!unsealed.Remove(++sealedHeight, out UnsealedBlock? block)) continue;
             WorkerTime each = block.WorkerTime.Per(block.QueuedChunks);
+            // A node that spent most of the time waiting for something else was not at its limit.
             bool wasBusy = block.QueuedChunks > 0
                 && verification.SecondsSinceDeparture(at) < Backlog.IdleSeconds + block.Chunks * each.Total;
             verification.AddItem(block.CommittedAt ?? at, at, block.Chunks, wasBusy ? each.Cause : null, each);

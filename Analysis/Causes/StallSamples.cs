@@ -57,9 +57,13 @@ internal static class StallSamples
 
     /// <summary>The aftermath of an obstacle does not count against it, and a drain's planned window does not count at
     /// all.</summary>
-    private static StallSample[] Longest(IEnumerable<StallSample> some) =>
-    [
-        .. some.GroupBy(one => one.Cause).MaxBy(same => (!same.Key.Has(CauseTrait.Residual) || same.Total() > Aftermath,
-            same.Where(one => !one.IsPlanned).Total()))?.AsEnumerable() ?? [],
-    ];
+    private static StallSample[] Longest(IEnumerable<StallSample> samples) => samples.GroupBy(sample => sample.Cause)
+        .OrderBy(IsShortResidual).ThenByDescending(UnplannedDuration).FirstOrDefault()?.ToArray() ?? [];
+
+    /// <summary>Such a cause is only the network recovering from an earlier one, so it ranks last.</summary>
+    private static bool IsShortResidual(IGrouping<StallCause, StallSample> samples) =>
+        samples.Key.Has(CauseTrait.Residual) && samples.Total() <= Aftermath;
+
+    private static SimDuration UnplannedDuration(IEnumerable<StallSample> samples) =>
+        samples.Where(sample => !sample.IsPlanned).Total();
 }

@@ -35,8 +35,11 @@ internal static class MergedStalls
 
     private static RunStall Entry(Measurement run, Stall stall, Stall[] repaired)
     {
-        Disruption? cause = run.Disruptions?.Where(one => MayExplain(one, stall))
-            .MaxBy(one => (IsSame(stall, Period(run, one)), one.Of == stall.Of, one.Held));
+        // Several disruptions can overlap a stall. The closest match explains it, and only then the longest.
+        Disruption? cause = run.Disruptions?.Where(disruption => MayExplain(disruption, stall))
+            .OrderByDescending(disruption => IsSame(stall, Period(run, disruption)))
+            .ThenByDescending(disruption => disruption.Of == stall.Of)
+            .ThenByDescending(disruption => disruption.Held).FirstOrDefault();
         return new RunStall(run, stall, EndingOf(stall, cause, repaired)) { Disruption = cause };
     }
 

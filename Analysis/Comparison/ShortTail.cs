@@ -26,6 +26,7 @@ internal sealed record ShortTail(double Waits, double? NeededSeconds)
         // LatencyKind lists together the waits from a submission that include the collection.
         bool includesCollection = tail.Quantile.Kind is >= LatencyKind.TxFinality and <= LatencyKind.ToldSealed;
         int losing = runs.Count(run => KeepsLosingViews(run) || (includesCollection && run.ClustersKeepLosingViews));
+        // The estimate is a median over runs, which a minority of them cannot move far.
         if (2 * losing < runs.Count) return null;
 
         // A longer run lengthens only its last period.

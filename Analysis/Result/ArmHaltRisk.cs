@@ -89,6 +89,7 @@ public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
         {
             IReadOnlyList<Pair> pairs = set.Pairs(other, Metrics.CriticalChunks.Count.Name);
             int fewer = pairs.Count(pair => pair.This.Value < pair.Other.Value);
+            // The sign test's e-value must pass Bonferroni's threshold for all pairs of arms.
             return 2 * fewer > pairs.Count
                 && SequentialTest.OfSigns(pairs.Count, fewer) * Judgement.Alpha >= all.Length * (all.Length - 1) / 2.0;
         }

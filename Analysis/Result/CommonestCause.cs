@@ -19,7 +19,8 @@ internal sealed record CommonestCause(
     {
         // The rates count the main role, whose divergences can also make verifiers misjudge chunks.
         WindowedCase[]? diverged = cases.Where(one => one.DivergedInWindow).GroupBy(one => one.Case.Role)
-            .MaxBy(role => (role.Key == mainRole, role.Count()))?.ToArray();
+            .OrderByDescending(role => role.Key == mainRole).ThenByDescending(role => role.Count())
+            .FirstOrDefault()?.ToArray();
         if (diverged is null) return null;
         WindowedCase[][] byCause = [.. diverged.Where(one => one.Cause is not null).GroupBy(one => one.Cause)
             .Select(same => same.ToArray()).OrderByDescending(same => same.Length)];

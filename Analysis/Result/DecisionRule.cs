@@ -44,12 +44,15 @@ internal sealed partial class DecisionRule
         Baseline = conditions[0].Judged.Study.Sets[0];
         harms = new HarmComparison(conditions);
         string[] competing = [.. conditions[0].Judged.Study.Sets.Where(competes ?? (_ => true))];
+        // No estimate makes up for more failures. A set that lacks an estimate, or gains by a slower network, is scored
+        // as a tie (see Behind), so it must lose that tie.
         sets = [.. competing.OrderBy(set => competing.Any(other => FailsMore(set, other))).ThenBy(Behind)
             .ThenBy(IsUnranked).ThenBy(MissingEstimates).ThenBy(CountFaster).ThenBy(RunsWithSymptoms)];
         disqualified =
             [.. sets.Where(set => harms.SealsMoreIncorrectly(set,
                 [.. sets.Where(other => other != set && !IsUntested(other))]))];
         unfinished = SetsWhere(CutRollouts.AreIn);
+        // If every set is stuck, that separates none of them.
         stuck = SetsWhere(CutRollouts.AreStuckIn) is var some && some.Length < competing.Length ? some : [];
         foreach (string set in sets.Except(disqualified).Except(unfinished))
         {
@@ -98,6 +101,7 @@ internal sealed partial class DecisionRule
             : pairs.Length > 0 ? MostTelling(pairs)
             : (front.FirstOrDefault(), front.Length == 0 ? null : ReferenceOf(front[0], eligible));
         Contrast[] aims = reference is null ? [] : [.. Aims(leader!, reference).OrderByDescending(aim => aim.Size)];
+        // The unbeaten sets keep their positions, but fill them in the order of their directions.
         Queue<string> leading = new(front);
         string[] ordered = Array.ConvertAll(sets, set => front.Contains(set) ? leading.Dequeue() : set);
         PlacedSet[] ranking =
@@ -163,6 +167,7 @@ internal sealed partial class DecisionRule
                where lead is not null
                select lead;
 
+        // An estimate from half of the runs or fewer does not describe the set.
         static bool Lacks(JudgedThere there, JudgedMetric metric, string set) =>
             there.Judged.FigureOf(metric, set) is not { Estimate: { } known } figure || 2 * known.N <= figure.Runs;
     }

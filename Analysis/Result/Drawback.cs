@@ -28,7 +28,11 @@ public enum DrawbackKind
 /// <param name="Contrast">The set compared with another, under the condition in which the effect is largest.</param>
 public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
 {
-    private const double LargeShare = 0.25, MoreBlocksShare = 0.1;
+    /// <summary>A metric without a preferred direction has no loss, so only a change of this share is large.</summary>
+    private const double LargeShare = 0.25;
+
+    /// <summary>A block rate that is higher by this share is reported.</summary>
+    private const double MoreBlocksShare = 0.1;
 
     /// <summary>
     /// A non-significant loss of more than this many equivalence margins is reported, whatever its CI.
