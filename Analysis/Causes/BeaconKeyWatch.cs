@@ -7,7 +7,7 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Causes;
 
 /// <summary>Knows which consensus nodes have an epoch's random beacon key, and notes those that lack it.</summary>
-internal sealed class BeaconKeyWatch(RunSpec spec, CourseRecorder course)
+internal sealed class BeaconKeyWatch(RunSpec spec, TimelineRecorder course)
 {
     private readonly NodeFault[] losses =
         [.. spec.NodeFaults.Where(fault => fault.Effect.Loses is not DiskLoss.Nothing)];

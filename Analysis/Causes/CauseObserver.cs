@@ -24,12 +24,12 @@ internal sealed class CauseObserver : IMeter, IStageProbe
     private readonly RepairStops repairs = new();
     private readonly NodeDirectory directory;
     private readonly NodeConditions nodes;
-    private readonly EpochObstacles epochs;
-    private readonly FinalityObstacles finality;
+    private readonly EpochBlockers epochs;
+    private readonly FinalityBlockers finality;
     private readonly UnsealedWork work;
     private readonly WorkerConditions workers;
-    private readonly SealingObstacles seals;
-    private readonly CollectionObstacles collections;
+    private readonly SealingBlockers seals;
+    private readonly CollectionBlockers collections;
     private readonly ForwardingStalls forwarding;
     private readonly ClusterStalls? clusters;
     private readonly ThrottleStalls throttle;
@@ -43,15 +43,15 @@ internal sealed class CauseObserver : IMeter, IStageProbe
     private CauseObserver(RunSpec spec)
     {
         (directory, nodes) = (new NodeDirectory(spec), new NodeConditions(spec));
-        Course = new CourseRecorder(directory);
-        epochs = new EpochObstacles(spec, nodes, found);
+        Course = new TimelineRecorder(directory);
+        epochs = new EpochBlockers(spec, nodes, found);
         Keys = new BeaconKeyWatch(spec, Course);
-        finality = new FinalityObstacles(directory, nodes, Keys, Course);
+        finality = new FinalityBlockers(directory, nodes, Keys, Course);
         nodes.Formats.IsBehind = node => !Course.HasFinalized(node, finality.Final.Height);
         work = new UnsealedWork(nodes);
         workers = new WorkerConditions(spec, nodes, work, Course);
-        seals = new SealingObstacles(spec, nodes, work, workers, finality);
-        collections = new CollectionObstacles(spec, nodes, finality, found);
+        seals = new SealingBlockers(spec, nodes, work, workers, finality);
+        collections = new CollectionBlockers(spec, nodes, finality, found);
         forwarding = new ForwardingStalls(spec, nodes, finality, found, () => found.Concat(clusters?.Found ?? []));
         throttle = new ThrottleStalls(finality, found);
         finalization = new StallTracker(StalledStage.Finalization, FinalityObstacle, found);
@@ -64,7 +64,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         { IsPlanned = seals.IsPlanned };
     }
 
-    public CourseRecorder Course { get; }
+    public TimelineRecorder Course { get; }
 
     public BeaconKeyWatch Keys { get; }
 

@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Causes;
 
 /// <summary>Records at which heights of the main chain a cluster lacked its quorum. Unlike the stalls of collection,
 /// that includes the clusters of earlier epochs, which still hold transactions.</summary>
-internal sealed class ClusterQuorums(NodeConditions nodes, FinalityObstacles chain, ClusterPlan plan, ulong expiry)
+internal sealed class ClusterQuorums(NodeConditions nodes, FinalityBlockers chain, ClusterPlan plan, ulong expiry)
 {
     private const ulong Open = ulong.MaxValue;
 

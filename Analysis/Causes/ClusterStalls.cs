@@ -4,19 +4,19 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Causes;
 
 /// <summary>Records the stalls of the current epoch's clusters, apart from the periods in which too many members are
-/// absent. <see cref="CollectionObstacles"/> records those with their exact times.</summary>
+/// absent. <see cref="CollectionBlockers"/> records those with their exact times.</summary>
 internal sealed class ClusterStalls
 {
     private readonly RunSpec spec;
     private readonly NodeConditions nodes;
-    private readonly FinalityObstacles main;
-    private readonly CollectionObstacles absences;
-    private (ClusterId Id, ClusterObstacles Obstacles, StallTracker Stalls)[] clusters = [];
+    private readonly FinalityBlockers main;
+    private readonly CollectionBlockers absences;
+    private (ClusterId Id, ClusterBlockers Obstacles, StallTracker Stalls)[] clusters = [];
 
     /// <summary>The epoch of the clusters; null during a spork.</summary>
     private int? epoch;
 
-    public ClusterStalls(RunSpec spec, NodeConditions nodes, FinalityObstacles main, CollectionObstacles absences)
+    public ClusterStalls(RunSpec spec, NodeConditions nodes, FinalityBlockers main, CollectionBlockers absences)
     {
         (this.spec, this.nodes, this.main, this.absences) = (spec, nodes, main, absences);
         FollowEpoch(SimTime.Zero);
@@ -30,7 +30,7 @@ internal sealed class ClusterStalls
     /// <summary>Handles a notice of a member's replica, and says whether its cluster finalized a new block.</summary>
     public bool Advances(int node, Notice.OfCluster said, SimTime at)
     {
-        foreach ((ClusterId id, ClusterObstacles obstacles, StallTracker stalls) in clusters)
+        foreach ((ClusterId id, ClusterBlockers obstacles, StallTracker stalls) in clusters)
         {
             if (id != said.Cluster || !obstacles.Advances(node, said.Inner, at)) continue;
             stalls.Advance(at, main.View);
@@ -44,7 +44,7 @@ internal sealed class ClusterStalls
     public void On(int node, Notice notice, SimTime at)
     {
         if (notice is Notice.Sporked) Dissolve(at);
-        foreach ((_, ClusterObstacles obstacles, _) in clusters) obstacles.On(node, notice, at);
+        foreach ((_, ClusterBlockers obstacles, _) in clusters) obstacles.On(node, notice, at);
     }
 
     /// <summary>Moves on to the clusters of the finalized block's epoch, which take the new transactions.</summary>
@@ -75,9 +75,9 @@ internal sealed class ClusterStalls
         foreach ((_, _, StallTracker stalls) in clusters) stalls.End(at, isHalted: false, nodes);
     }
 
-    private (ClusterId, ClusterObstacles, StallTracker) Watched(ClusterId id, int place)
+    private (ClusterId, ClusterBlockers, StallTracker) Watched(ClusterId id, int place)
     {
-        ClusterObstacles obstacles = new(spec, nodes, main, absences.Plan.EpochsOf(id), place);
+        ClusterBlockers obstacles = new(spec, nodes, main, absences.Plan.EpochsOf(id), place);
         return (id, obstacles,
             new StallTracker(StalledStage.Collection, at => absences.HoldsUp(place) ? null : obstacles.At(at), Found));
     }

@@ -3,7 +3,7 @@ using FlowSim.Analysis.Measures;
 namespace FlowSim.Analysis.Causes;
 
 /// <summary>Records the periods in which execution works, but falls ever further behind finalization.</summary>
-internal sealed class ExecutionBacklog(FinalityObstacles chain, List<Disruption> found)
+internal sealed class ExecutionBacklog(FinalityBlockers chain, List<Disruption> found)
 {
     /// <summary>The backlog must grow in so many checks in a row. A stall spans at most two with progress.</summary>
     private const int Checks = 3;
@@ -22,8 +22,8 @@ internal sealed class ExecutionBacklog(FinalityObstacles chain, List<Disruption>
     public void Finalized(long executed, SimTime at)
     {
         long backlog = (long)chain.Final.Height.Value - executed;
-        if (backlog > CourseRecorder.Close && at - last.At < Interval) return;
-        if (executed > last.Executed && backlog > Math.Max(last.Backlog, CourseRecorder.Close))
+        if (backlog > TimelineRecorder.Close && at - last.At < Interval) return;
+        if (executed > last.Executed && backlog > Math.Max(last.Backlog, TimelineRecorder.Close))
         {
             checks++;
             growing ??= new Disruption(StalledStage.Execution, new Outage(last.At, null), chain.View.Value,

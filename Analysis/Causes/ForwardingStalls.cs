@@ -6,9 +6,9 @@ namespace FlowSim.Analysis.Causes;
 
 /// <summary>Records the periods in which a fault keeps running access nodes from forwarding any transaction, or a
 /// message format keeps all transactions out of the blocks.</summary>
-/// <remarks><see cref="CollectionObstacles"/> records those in which nodes are absent, or refuse.</remarks>
+/// <remarks><see cref="CollectionBlockers"/> records those in which nodes are absent, or refuse.</remarks>
 /// <param name="known">The disruptions so far, with those of single clusters.</param>
-internal sealed class ForwardingStalls(RunSpec spec, NodeConditions nodes, FinalityObstacles chain,
+internal sealed class ForwardingStalls(RunSpec spec, NodeConditions nodes, FinalityBlockers chain,
     List<Disruption> found, Func<IEnumerable<Disruption>> known)
 {
     /// <summary>The first submission since a collection node last took a transaction, and since a finalized block last
@@ -31,9 +31,9 @@ internal sealed class ForwardingStalls(RunSpec spec, NodeConditions nodes, Final
     {
         (waitingSince, excludedSince) = (waitingSince ?? at, excludedSince ?? at);
         // A partition makes the access nodes absent, which is the more exact cause.
-        if (at - waitingSince.Value > Layer.Tolerance)
+        if (at - waitingSince.Value > StageProgress.Tolerance)
             faults |= ActiveFaults.Around(spec, at, AccessNodes, Role.Collection) & ~FaultKinds.Partition;
-        if (format is not null || at - excludedSince.Value <= Layer.Tolerance) return;
+        if (format is not null || at - excludedSince.Value <= StageProgress.Tolerance) return;
         if (nodes.Formats.Explain(NotForwarded, at, Collectors, Role.Access, Role.Collection, Role.Consensus)
             is { Cause: StallCause.MessageFormat } unreadable) format = unreadable;
     }

@@ -37,10 +37,10 @@ internal sealed class ShortTimeouts(RunSpec spec, Func<int, bool> isMember, Lazy
     private View last;
 
     public static ShortTimeouts OfMainChain(RunSpec spec) =>
-        new(spec, node => spec.Nodes[node].IsParticipant, new(() => Calm.AmpleTimeout(spec)));
+        new(spec, node => spec.Nodes[node].IsParticipant, new(() => Stabilization.AmpleTimeout(spec)));
 
     public static ShortTimeouts OfCluster(RunSpec spec, Committee cluster) =>
-        new(spec, node => cluster.IndexOf(new NodeId(node)) >= 0, new(() => Calm.AmpleClusterTimeout(spec)));
+        new(spec, node => cluster.IndexOf(new NodeId(node)) >= 0, new(() => Stabilization.AmpleClusterTimeout(spec)));
 
     public void Clear() => failed = 0;
 

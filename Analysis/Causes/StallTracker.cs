@@ -30,12 +30,12 @@ internal sealed class StallTracker(StalledStage of, Func<SimTime, Blocker?> exam
     /// <inheritdoc cref="Disruption.WasDiagnosed"/>
     public bool WasDiagnosed { get; set; }
 
-    /// <inheritdoc cref="SealingObstacles.IsPlanned"/>
+    /// <inheritdoc cref="SealingBlockers.IsPlanned"/>
     public Func<Blocker, SimTime, bool> IsPlanned { get; init; } = (_, _) => false;
 
     public void Advance(SimTime at, View newest)
     {
-        if (samples.Count > 0 && samples.Total() + (at - sampledAt) > Layer.Tolerance)
+        if (samples.Count > 0 && samples.Total() + (at - sampledAt) > StageProgress.Tolerance)
             Add(at, StallSamples.BehindEndedStall(samples));
         samples.Clear();
         (Since, sampledAt, Due, view, WasDiagnosed, repairs) = (at, at, at + Onset, newest, false, 0);
@@ -55,9 +55,9 @@ internal sealed class StallTracker(StalledStage of, Func<SimTime, Blocker?> exam
     /// <param name="isHalted">Whether the run counts as halted, however short the stall is.</param>
     public void End(SimTime at, bool isHalted, NodeConditions nodes)
     {
-        if (!isHalted && at - Since <= Layer.Tolerance) return;
+        if (!isHalted && at - Since <= StageProgress.Tolerance) return;
         Sample(at);
-        if (samples.Count == 0 || (!isHalted && samples.Total() <= Layer.Tolerance)) return;
+        if (samples.Count == 0 || (!isHalted && samples.Total() <= StageProgress.Tolerance)) return;
         Add(null, StallSamples.BehindOpenStall(samples, nodes, at));
     }
 

@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Causes;
 
 /// <summary>Records the periods in which the throttle keeps a cluster's collections empty while transactions wait.
 /// </summary>
-internal sealed class ThrottleStalls(FinalityObstacles chain, List<Disruption> found)
+internal sealed class ThrottleStalls(FinalityBlockers chain, List<Disruption> found)
 {
     /// <summary>The period's empty blocks. Only their own clusters can end it, as others may not be throttled.
     /// </summary>
@@ -31,7 +31,7 @@ internal sealed class ThrottleStalls(FinalityObstacles chain, List<Disruption> f
 
     public void End(SimTime at, SimTime? until)
     {
-        if (open is { During.From: var from } && at - from > Layer.Tolerance)
+        if (open is { During.From: var from } && at - from > StageProgress.Tolerance)
             found.Add(open with { During = new Outage(from, until), Held = at - from });
         open = null;
         empty.Clear();
@@ -41,7 +41,7 @@ internal sealed class ThrottleStalls(FinalityObstacles chain, List<Disruption> f
     private void Continue(Block block, bool isEmpty, SimTime at)
     {
         bool isOfThrottledCluster = empty.Contains(block.ParentId);
-        if (at - lastThrottled > Layer.Tolerance) End(lastThrottled, lastThrottled);
+        if (at - lastThrottled > StageProgress.Tolerance) End(lastThrottled, lastThrottled);
         else if (isOfThrottledCluster && isEmpty) empty.Add(block.Id);
         else if (isOfThrottledCluster) End(at, at);
     }

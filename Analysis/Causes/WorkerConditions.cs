@@ -5,7 +5,7 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Causes;
 
 /// <summary>Tracks why an execution or verification node does not work on an unsealed block.</summary>
-internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, UnsealedWork work, CourseRecorder recorder)
+internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, UnsealedWork work, TimelineRecorder recorder)
 {
     /// <summary>What has interrupted each node since it last worked on an unsealed block; null for nothing.</summary>
     private readonly NodeStallState?[] interruptions = new NodeStallState?[spec.Nodes.Count];

@@ -91,7 +91,7 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
         Estimate? Mean(MetricDefinition metric) => UpgradeCounts.Mean(
             [
                 .. counted.Select(run => UpgradeCounts.Of(run, metric, nodes, isZero))
-                    .OfType<(Bounded Count, double Worst)>()
+                    .OfType<(CensoredValue Count, double Worst)>()
                     .Select(run => (run.Count, ExposableNodes.Limited(run.Count.Value, run.Worst, role.Exposable))),
             ],
             metric, role.Exposable ?? nodes, isZero);

@@ -12,11 +12,11 @@ namespace FlowSim.Analysis.Comparison;
 /// <param name="Sporks">Runs in which repairs failed and the network sporked.</param>
 /// <param name="CalledOff">Runs in which the upgrade was called off.</param>
 internal sealed record ArmRecovery(
-    IReadOnlyList<Bounded> Outages, IReadOnlyList<Bounded> Downtime, int RepairedNodes, int Sporks, int CalledOff)
+    IReadOnlyList<CensoredValue> Outages, IReadOnlyList<CensoredValue> Downtime, int RepairedNodes, int Sporks, int CalledOff)
 {
-    public Bounded? MeanOutage => Outages.Count == 0 ? null : Mean(Outages);
+    public CensoredValue? MeanOutage => Outages.Count == 0 ? null : Mean(Outages);
 
-    public Bounded MeanDowntime => Mean(Downtime);
+    public CensoredValue MeanDowntime => Mean(Downtime);
 
     /// <summary>Summarizes the recoveries in the runs; null without a runbook.</summary>
     public static ArmRecovery? Of(IReadOnlyList<Measurement> runs) =>
@@ -32,6 +32,6 @@ internal sealed record ArmRecovery(
     private static int Sum(IReadOnlyList<Measurement> runs, MetricDefinition metric) =>
         (int)runs.Sum(run => run[metric.Name] ?? 0);
 
-    private static Bounded Mean(IReadOnlyList<Bounded> values) => new(values.Average(one => one.Value),
-        values.Any(one => one.Bound is not Bound.None) ? Bound.AtLeast : Bound.None);
+    private static CensoredValue Mean(IReadOnlyList<CensoredValue> values) => new(values.Average(one => one.Value),
+        values.Any(one => one.Bound is not CensoringKind.None) ? CensoringKind.AtLeast : CensoringKind.None);
 }

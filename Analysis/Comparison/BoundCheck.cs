@@ -70,16 +70,16 @@ internal enum UnknownCause : byte
 /// <summary>What one run, or its pair with the reference set, gives a bound.</summary>
 /// <param name="Value">Null if nothing was measured.</param>
 /// <param name="Cause">Why the value is absent, partial or censored; null if it is exact.</param>
-internal sealed record BoundValue(Bounded? Value, UnknownCause? Cause = null)
+internal sealed record BoundValue(CensoredValue? Value, UnknownCause? Cause = null)
 {
     /// <summary>A value that may be anything.</summary>
-    private static readonly Bounded Any = new(0, Bound.InPart);
+    private static readonly CensoredValue Any = new(0, CensoringKind.InPart);
 
     /// <summary>Beyond every limit, but finite, so that medians and differences are numbers.</summary>
-    public static readonly Bounded Endless = new(float.MaxValue, Bound.AtLeast);
+    public static readonly CensoredValue Endless = new(float.MaxValue, CensoringKind.AtLeast);
 
     /// <summary>What the true value may be.</summary>
-    public Bounded Range { get; init; } = Value ?? Any;
+    public CensoredValue Range { get; init; } = Value ?? Any;
 
     /// <summary>Whether an estimate from <see cref="Value"/> alone would overlook what is unknown.</summary>
     public bool IsPartial => Value != Range;
@@ -134,7 +134,7 @@ internal sealed record SetCheck(SetLimit Bound, string Set, string Condition, IR
     }
 
     /// <summary>The value that is furthest beyond the bound, or else nearest to it; null if no run has one.</summary>
-    public Bounded? Worst => WorstRun?.Found.Value;
+    public CensoredValue? Worst => WorstRun?.Found.Value;
 
     public RunCheck? WorstRun => Runs.Where(run => run.Found.Value is not null)
         .MaxBy(run => Bound.Limit.Severity(run.Verdict, run.Found.Value!.Value.Value));

@@ -33,14 +33,14 @@ internal sealed record BoundJudge(bool IsExpectation)
     }
 
     /// <summary>Judges a set.</summary>
-    public SetCheck Judge(SetLimit bound, string set, RunsThere there)
+    public SetCheck Judge(SetLimit bound, string set, VariantRuns there)
     {
         Measurement[] own = [.. there.Runs.Where(run => run.Key.Set == set)];
         Measurement[] references = [.. there.Runs.Where(run => run.Key.Set == bound.ReferenceOf(set))];
         // A statistic needs the same period in all runs. Otherwise each run is judged by its own worst.
         Period[] periods = IsOfEachRun(bound) ? [] : BoundPeriods.Choose(bound.Limit, own, references);
         if (periods is []) return JudgeAsNamed(bound, set, there);
-        RunsThere completed = there with { Runs = [.. own.Concat(references).Select(bound.Limit.AddStandIns)] };
+        VariantRuns completed = there with { Runs = [.. own.Concat(references).Select(bound.Limit.AddStandIns)] };
         return periods.Select(period => JudgeAsNamed(bound.In(period), set, completed) with { Period = period })
             .MaxBy(check => bound.Limit.Severity(check.Verdict, check.Estimate?.Value))! with
         { Bound = bound };
@@ -63,7 +63,7 @@ internal sealed record BoundJudge(bool IsExpectation)
         return Unconfirmed(check, run?.AwaitsLaggingNode is true || reference?.AwaitsLaggingNode is true);
     }
 
-    private SetCheck JudgeAsNamed(SetLimit bound, string set, RunsThere there)
+    private SetCheck JudgeAsNamed(SetLimit bound, string set, VariantRuns there)
     {
         SetCheck check = new(bound, set, there.Condition, RunsOf(bound, set, there));
         if (bound.Warnings is not []) return check with { Cause = UnknownCause.Ambiguous };
@@ -111,7 +111,7 @@ internal sealed record BoundJudge(bool IsExpectation)
     }
 
     /// <summary>Any percentage of 0 is 0, so no rise is allowed. A rise has no size in percent.</summary>
-    private SetCheck AgainstZero(SetCheck check, RunsThere there)
+    private SetCheck AgainstZero(SetCheck check, VariantRuns there)
     {
         Limit limit = check.Bound.Limit;
         limit = limit with { Min = limit.Min > 0 ? double.Epsilon : null, Max = limit.Max > 0 ? 0 : limit.Max };
@@ -119,7 +119,7 @@ internal sealed record BoundJudge(bool IsExpectation)
         return check with { Verdict = absolute.Verdict, Cause = absolute.Cause };
     }
 
-    private RunCheck[] RunsOf(SetLimit bound, string set, RunsThere there)
+    private RunCheck[] RunsOf(SetLimit bound, string set, VariantRuns there)
     {
         if (IsOfEachRun(bound)) return [.. there.Of(set).Select(one => Judge(bound, one.Key, one.Run))];
         if (bound.Than is null) return [.. there.Of(set).Select(one => JudgeAsNamed(bound, one.Key, one.Run, null))];
@@ -180,17 +180,17 @@ internal sealed record BoundJudge(bool IsExpectation)
             return new BoundValue(null, UnknownCause.NoCase);
 
         if (bound.Limit.IsOnSymptoms() && Symptoms.MayHaveMore(run))
-            return new BoundValue(value, UnknownCause.NotStored) { Range = value with { Bound = Bound.AtLeast } };
+            return new BoundValue(value, UnknownCause.NotStored) { Range = value with { Bound = CensoringKind.AtLeast } };
         if (bound.Limit.IsOnSymptoms() && HasUnjudgedSchedule(run))
         {
             return IsExpectation ? new BoundValue(value) { IsAsObserved = true }
-                : new BoundValue(value, UnknownCause.UnjudgedSchedule) { Range = value with { Bound = Bound.AtLeast } };
+                : new BoundValue(value, UnknownCause.UnjudgedSchedule) { Range = value with { Bound = CensoringKind.AtLeast } };
         }
 
         if (run.HasOlderBackups && OlderBackups.Understate(metric, run))
-            return new BoundValue(value with { Bound = Bound.AtLeast }, UnknownCause.OlderBackups);
+            return new BoundValue(value with { Bound = CensoringKind.AtLeast }, UnknownCause.OlderBackups);
 
-        bool isExact = value.Bound is Bound.None || (MayHalt && run.Halted is not null && CountsEvents(metric));
+        bool isExact = value.Bound is CensoringKind.None || (MayHalt && run.Halted is not null && CountsEvents(metric));
         if (isExact) return new BoundValue(value.Value);
 
         if (EndlessQuantiles.InRun(run, metric.Name) is not null)
@@ -205,7 +205,7 @@ internal sealed record BoundJudge(bool IsExpectation)
 
     /// <summary>An expectation on single runs takes an upgrade's counts as they were observed, unless a halt that
     /// it does not allow cut them short. A statistic must allow for any halt, or a set would gain by halting.</summary>
-    private Bounded? Read(SetLimit bound, Measurement run)
+    private CensoredValue? Read(SetLimit bound, Measurement run)
     {
         Limit limit = bound.Limit;
         // A halt that the scenario's own steps repair is its subject.
@@ -250,6 +250,6 @@ internal sealed record BoundJudge(bool IsExpectation)
         return isStall || run.IsBiased(metric.Name) ? UnknownCause.Compression : null;
     }
 
-    private static bool CountsEvents(MetricDefinition metric) => metric.Unfinished == Unfinished.Nothing
+    private static bool CountsEvents(MetricDefinition metric) => metric.Unfinished == CensoringPolicy.Nothing
         && (metric.CountsCases || ReferenceEquals(metric.Criterion, Criterion.HowOften));
 }

@@ -37,9 +37,9 @@ internal static class BoundPeriods
         string plain = PeriodMetrics.Plain(limit.Metric.Name);
         if (run.Periods is not { IsDisturbed: true } periods || run.Find(plain) is not { } whole) return run;
         string worstName = limit.In(Period.Worst).Metric.Name, afterName = limit.In(Period.After).Metric.Name;
-        Bounded after = periods.LastWindow.Where(value => value.Name == afterName)
-            .Select(value => (Bounded?)value.Number).FirstOrDefault() ?? run.Find(afterName) ?? whole;
-        Bounded worst = run.Find(worstName) ?? after;
+        CensoredValue after = periods.LastWindow.Where(value => value.Name == afterName)
+            .Select(value => (CensoredValue?)value.Number).FirstOrDefault() ?? run.Find(afterName) ?? whole;
+        CensoredValue worst = run.Find(worstName) ?? after;
         MetricValue[] standIns = [new(worstName, worst.Value, worst.Bound), new(afterName, after.Value, after.Bound)];
         return run with { Periods = periods with { Values = [.. standIns, .. periods.Values] } };
     }

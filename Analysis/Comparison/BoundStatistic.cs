@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Comparison;
 /// pairs. Failure counts and the metrics of an upgrade's window use the mean, as a median would hide a rare harm.
 /// </summary>
 /// <param name="isAbsolute">Whether each run counts with its absolute value.</param>
-internal sealed class BoundStatistic(SetCheck check, RunsThere there, bool isAbsolute)
+internal sealed class BoundStatistic(SetCheck check, VariantRuns there, bool isAbsolute)
 {
     private readonly SetLimit bound = check.Bound;
     private readonly MetricDefinition metric = check.Bound.Limit.Metric;
@@ -16,7 +16,7 @@ internal sealed class BoundStatistic(SetCheck check, RunsThere there, bool isAbs
     /// <summary>The estimate from the runs that have a value; null without any.</summary>
     public Estimate? Measured => field ??= IsMean && bound.IsRelative ? RelativeMean()
         : metric.IsOfWindow ? OfWindow()
-        : EndlessQuantiles.Marked(Typical([.. check.Runs.Select(run => run.Found.Value).OfType<Bounded>()]),
+        : EndlessQuantiles.Marked(Typical([.. check.Runs.Select(run => run.Found.Value).OfType<CensoredValue>()]),
             check.Runs.Select(run => run.Run).OfType<Measurement>(), metric.Name);
 
     /// <summary>Whether <see cref="Measured"/> overlooks what some run left unknown.</summary>
@@ -36,7 +36,7 @@ internal sealed class BoundStatistic(SetCheck check, RunsThere there, bool isAbs
         {
             if (!IsMean) return (MedianOf(range => range.Low), MedianOf(range => range.High));
             if (Widened is not { } mean) return null;
-            Bounded value = new(mean.Value, mean.Bound);
+            CensoredValue value = new(mean.Value, mean.Bound);
             return mean.Span ?? (value.Low, value.High);
         }
     }
@@ -62,7 +62,7 @@ internal sealed class BoundStatistic(SetCheck check, RunsThere there, bool isAbs
     public bool IsCancelled =>
         there.Runs.Any(run => run.EscapesVariant && (run.Key.Set == check.Set || run.Key.Set == Than));
 
-    public bool IsUntested => ((SetOfRuns?[])[Own, Reference]).OfType<SetOfRuns>()
+    public bool IsUntested => ((SetSample?[])[Own, Reference]).OfType<SetSample>()
         .Any(set => set.Escapes(metric) || (bound.Than is not null && TimedRejoins.IsUnranked(set, metric)));
 
     private bool IsMean => metric.CountsCases || metric.IsOfWindow;
@@ -74,18 +74,18 @@ internal sealed class BoundStatistic(SetCheck check, RunsThere there, bool isAbs
             if (!IsPartial || metric.IsOfWindow || (IsMean && bound.IsRelative)) return Measured;
             bool isCount = metric.CountsCases && bound.Than is null;
             return Typical([.. check.Runs.Select(run =>
-                isCount && run.Found.Value is null ? new Bounded(0, Bound.AtLeast) : run.Found.Range)]);
+                isCount && run.Found.Value is null ? new CensoredValue(0, CensoringKind.AtLeast) : run.Found.Range)]);
         }
     }
 
-    private SetOfRuns? Own => Array.Find(Sets, one => one.Name == check.Set);
+    private SetSample? Own => Array.Find(Sets, one => one.Name == check.Set);
 
-    private SetOfRuns? Reference => Array.Find(Sets, one => one.Name == Than);
+    private SetSample? Reference => Array.Find(Sets, one => one.Name == Than);
 
     private string? Than => bound.ReferenceOf(check.Set);
 
     /// <summary>The sets that the estimate needs. Downtime allows for an outage as long as those of any set.</summary>
-    private SetOfRuns[] Sets => field ??= Grouped([.. there.Runs
+    private SetSample[] Sets => field ??= Grouped([.. there.Runs
         .Where(run => metric == WindowMetrics.Downtime || run.Key.Set == check.Set || run.Key.Set == Than)
         .Select(bound.Limit.Judged)]);
 
@@ -94,7 +94,7 @@ internal sealed class BoundStatistic(SetCheck check, RunsThere there, bool isAbs
     public static BoundValue Change(SetLimit bound, BoundValue own, BoundValue reference, bool isSameRun)
     {
         BoundValue change = ObservedChange(bound, Observed(own), Observed(reference), isSameRun);
-        bool isEndless = own.Range == BoundValue.Endless && change.Value?.Bound is Bound.AtLeast;
+        bool isEndless = own.Range == BoundValue.Endless && change.Value?.Bound is CensoringKind.AtLeast;
         return isEndless ? change with { Range = BoundValue.Endless } : change;
 
         static BoundValue Observed(BoundValue one) => one.Range == BoundValue.Endless ? new(one.Value, one.Cause) : one;
@@ -110,27 +110,27 @@ internal sealed class BoundStatistic(SetCheck check, RunsThere there, bool isAbs
 
         Criterion criterion = bound.Limit.Metric.Criterion;
         (value, other) = (criterion.Compared(value), criterion.Compared(other));
-        Bounded change = value.Less(other);
+        CensoredValue change = value.Less(other);
         if (other.Value == 0)
             return change == 0 ? new BoundValue(0) : new BoundValue(null, cause ?? UnknownCause.ZeroReference);
         // A ratio falls with its denominator only among positive values.
-        bool keepsSide = other.Bound is Bound.None || (value.Value >= 0 && other.Value > 0);
+        bool keepsSide = other.Bound is CensoringKind.None || (value.Value >= 0 && other.Value > 0);
         return new BoundValue(
-            new Bounded(change.Value / Math.Abs(other.Value), keepsSide ? change.Bound : Bound.InPart), cause);
+            new CensoredValue(change.Value / Math.Abs(other.Value), keepsSide ? change.Bound : CensoringKind.InPart), cause);
     }
 
-    private static SetOfRuns[] Grouped(Measurement[] runs) => runs is [] ? [] : SetOfRuns.Group(runs);
+    private static SetSample[] Grouped(Measurement[] runs) => runs is [] ? [] : SetSample.Group(runs);
 
     /// <summary>A ratio of sums needs no ratio from each run.</summary>
     private bool IsCovered(UnknownCause? cause) => IsMean && cause is UnknownCause.NoCase or UnknownCause.ZeroReference;
 
-    private double MedianOf(Func<Bounded, double> end) =>
+    private double MedianOf(Func<CensoredValue, double> end) =>
         Median.Of([.. check.Runs.Select(run => end(run.Found.Range))], metric.Unit)!.Value;
 
     private Estimate? OfWindow()
     {
         if (Own is null) return null;
-        if (bound.Than is null) return SetFigure.Of(Own, metric).Estimate;
+        if (bound.Than is null) return SetEstimate.Of(Own, metric).Estimate;
         return Reference is null ? null : Differences.Of(Own, Reference, 0, metric, null).Typical;
     }
 
@@ -153,13 +153,13 @@ internal sealed class BoundStatistic(SetCheck check, RunsThere there, bool isAbs
 
     /// <summary>The mean's interval allows for a failure that the sample missed, as a t interval has zero width without
     /// failures.</summary>
-    private Estimate? Typical(Bounded[] values)
+    private Estimate? Typical(CensoredValue[] values)
     {
         if (isAbsolute) values = [.. values.Select(value => value.Magnitude)];
         Estimate? usual = Differences.TypicalOf(metric, values);
         if (!metric.CountsCases || usual is not { HasInterval: true }) return usual;
         double most = values.Select(run => Math.Abs(run.Value)).Append(1).Max();
-        Estimate wide = BoundedMean.Of([.. values.Select(run => run.Value)],
+        Estimate wide = CensoredMean.Of([.. values.Select(run => run.Value)],
             bound.Than is null || isAbsolute ? 0 : -most, most, usual.Unit)!;
         return usual with
         {

@@ -11,12 +11,12 @@ internal readonly record struct CaseRisk(double Chunks, double Chance)
 {
     /// <summary>The mean chance of the counted cases; null without any. An unknown one makes it a lower bound.
     /// </summary>
-    public static Bounded? Mean(IEnumerable<WindowedCase> cases)
+    public static CensoredValue? Mean(IEnumerable<WindowedCase> cases)
     {
         CaseRisk?[] risks = [.. cases.Where(one => one.IsCounted).Select(one => one.Risk)];
         if (risks.All(risk => risk is null)) return null;
         double mean = risks.Average(risk => risk?.Chance ?? 0);
-        return new Bounded(mean, risks.Any(risk => risk is null) ? Bound.AtLeast : Bound.None);
+        return new CensoredValue(mean, risks.Any(risk => risk is null) ? CensoringKind.AtLeast : CensoringKind.None);
     }
 }
 

@@ -14,11 +14,11 @@ internal static class CutRollouts
         [DivergenceMetrics.NotBack, DivergenceMetrics.OutdatedNodes, DivergenceMetrics.Undetected, WindowMetrics.Stuck];
 
     /// <summary>Whether the end of any run, and not a halt, left a set's rollout unfinished.</summary>
-    public static bool AreIn(SetOfRuns set, Criteria criteria) => criteria.IsScripted && set.Runs.Any(IsCut);
+    public static bool AreIn(SetSample set, Criteria criteria) => criteria.IsScripted && set.Runs.Any(IsCut);
 
     /// <summary>Whether a stuck node ended a set's rollout in any run. Such a set was spared the other restarts.
     /// </summary>
-    public static bool AreStuckIn(SetOfRuns set, Criteria criteria) =>
+    public static bool AreStuckIn(SetSample set, Criteria criteria) =>
         criteria.IsScripted && set.Runs.Any(run => run.HeldRollouts.Any(rollout => rollout.IsOver));
 
     /// <summary>Whether a run ended before a step of a rollout, or before a node was back from one.</summary>
@@ -44,10 +44,10 @@ internal static class CutRollouts
     }
 
     /// <summary>Withholds a verdict that the remaining restarts could reverse.</summary>
-    public static Claim Reserved(Claim claim, MetricDefinition metric, bool isSetCut, bool isReferenceCut)
+    public static VerdictKind Reserved(VerdictKind claim, MetricDefinition metric, bool isSetCut, bool isReferenceCut)
     {
-        bool favoursCut = (claim is Claim.Better && isSetCut) || (claim is Claim.Worse && isReferenceCut);
-        return favoursCut && !IsBefore(metric) ? Claim.Incomplete : claim;
+        bool favoursCut = (claim is VerdictKind.Better && isSetCut) || (claim is VerdictKind.Worse && isReferenceCut);
+        return favoursCut && !IsBefore(metric) ? VerdictKind.Incomplete : claim;
     }
 
     private static bool WasStoppedByRollout(ProcessStart process, RunSpec plan) => process.EndedBy is StopCause.Plan
@@ -63,7 +63,7 @@ internal static class CutRollouts
         if (OfFinalState.Contains(metric) || RateMetrics.Find(metric.Name) is not null) return false;
         if (metric.IsOfWindow || metric.CountsCases || ReferenceEquals(metric.Criterion, Criterion.HowOften))
             return true;
-        return metric.Criterion.Good is Good.Lower && (metric.IsExtreme || metric is { IsTrouble: true, Unit: "s" });
+        return metric.Criterion.Good is PreferredDirection.Lower && (metric.IsExtreme || metric is { IsTrouble: true, Unit: "s" });
     }
 
     private static bool IsCut(Measurement run) =>

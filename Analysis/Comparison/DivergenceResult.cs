@@ -66,7 +66,7 @@ internal sealed record DivergenceResult(
 /// <param name="Kinds">The rate of each case kind (restart, upgrade, ...) that occurred in the window.</param>
 /// <param name="TimesToDetection">Seconds for each divergence in the window, censored where it went undetected.</param>
 internal sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Exposed, IReadOnlyList<KindRate> Kinds,
-    IReadOnlyList<Bounded> TimesToDetection)
+    IReadOnlyList<CensoredValue> TimesToDetection)
 {
     /// <summary>
     /// Distinct nodes that were stuck when the window closed; null if that is not stored.
@@ -82,7 +82,7 @@ internal sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expo
     internal int? Exposable { get; private init; }
 
     /// <summary>The Kaplan-Meier median time to detection in seconds; null without a divergence.</summary>
-    public Bounded? MedianTimeToDetection => TimesToDetection.Count == 0 ? null : KaplanMeier.Median(TimesToDetection);
+    public CensoredValue? MedianTimeToDetection => TimesToDetection.Count == 0 ? null : KaplanMeier.Median(TimesToDetection);
 
     /// <summary>
     /// The divergence rate after one kind of event, such as restarts; null if the observation window had no such event.

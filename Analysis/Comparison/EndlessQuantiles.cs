@@ -31,12 +31,12 @@ internal static class EndlessQuantiles
 
     /// <summary>A run's value for a paired difference. Any number is a lower bound of an endless wait, so a young
     /// transaction's age is raised to one that is clearly above the other run's finished wait.</summary>
-    public static Bounded Against(Bounded other, Bounded value, Measurement run, string metric)
+    public static CensoredValue Against(CensoredValue other, CensoredValue value, Measurement run, string metric)
     {
-        if (value.Bound is not Bound.AtLeast || other.Bound is not Bound.None) return value;
+        if (value.Bound is not CensoringKind.AtLeast || other.Bound is not CensoringKind.None) return value;
         return InRun(run, metric) is null ? value : value with { Value = Math.Max(value.Value, 2 * other.Value) };
     }
 
     public static Estimate? Marked(Estimate? median, IEnumerable<Measurement> runs, string metric) =>
-        median is { Bound: Bound.AtLeast } ? median with { Never = InMedianRun(runs, metric) } : median;
+        median is { Bound: CensoringKind.AtLeast } ? median with { Never = InMedianRun(runs, metric) } : median;
 }

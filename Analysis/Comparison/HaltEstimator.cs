@@ -55,7 +55,7 @@ internal static class HaltEstimator
             : null;
 
     /// <summary>The estimates of counted runs at another share of changed chunks, as runs to be compared.</summary>
-    public static SetOfRuns At(SetOfRuns set, double share) => new(set.Name,
+    public static SetSample At(SetSample set, double share) => new(set.Name,
     [
         .. from run in set.Runs
            let basis = run.Risk!.At(share)
@@ -77,7 +77,7 @@ internal static class HaltEstimator
     public static int Cap(IReadOnlyList<RiskBasis.Counted> runs) => runs.Max(run => run.Transition);
 
     /// <summary>A metric's value in a run at the <see cref="Cap"/>; null if the set has no estimate of it.</summary>
-    public static double? Ceiling(SetOfRuns set, MetricDefinition metric)
+    public static double? Ceiling(SetSample set, MetricDefinition metric)
     {
         if (metric != WindowMetrics.Downtime) return Worst(set.Runs, metric);
         WeightedRun[][] terms = [.. set.Runs.Where(run => run.Risk is not null && run[metric.Name] is not null)

@@ -14,12 +14,12 @@ internal static class LivenessValues
     {
         if (run[WindowMetrics.Halted.Name] is null || !Symptoms.AreStored(run)) return run;
         MetricSheet sheet = new();
-        Bounded longest = RunStalls.Of(run)
+        CensoredValue longest = RunStalls.Of(run)
             .Where(stall => stall is { Stage: StalledStage.Finalization, IsInHealth: true })
             .Select(stall => stall.OwnLength.Seconds)
             .Where(length => length.Value >= EndedOutages.Shortest.TotalSeconds)
-            .DefaultIfEmpty((Bounded)0).MaxBy(length => length.Value);
-        if (MayHideStalls(run)) longest = longest with { Bound = Bound.AtLeast };
+            .DefaultIfEmpty((CensoredValue)0).MaxBy(length => length.Value);
+        if (MayHideStalls(run)) longest = longest with { Bound = CensoringKind.AtLeast };
         sheet.Put(WindowMetrics.FinalizationStall, longest);
         if (hasSwitchover && run[EpochMetrics.Switchovers.Name] is { } switchovers)
             sheet.Put(WindowMetrics.MissedEpoch, switchovers > 0 ? 0 : 1);

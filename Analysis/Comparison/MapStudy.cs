@@ -28,10 +28,10 @@ internal sealed record MapCell(
     public static MapCell Of(string x, string y, Limit outcome, IReadOnlyList<Measurement> runs, int leftOut = 0)
     {
         (int met, int unmeasured) = (0, 0);
-        List<Bounded> values = [];
+        List<CensoredValue> values = [];
         foreach (Measurement run in runs)
         {
-            Bounded? value = outcome.ValueOf(run);
+            CensoredValue? value = outcome.ValueOf(run);
             if (value is { } measured) values.Add(outcome.IsDistance ? measured.Magnitude : measured);
             else unmeasured++;
             if (outcome.IsMet(value)) met++;

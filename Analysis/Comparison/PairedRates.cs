@@ -17,7 +17,7 @@ internal sealed record PairedRates(Pair[] Pairs, int Empty, RateTerms Set, RateT
     public double Most => Set.Most - Other.Least;
 
     /// <summary>Pairs two sets. Censoring cannot part sets with the same runs.</summary>
-    public static PairedRates Of(SetOfRuns set, SetOfRuns other, string metric)
+    public static PairedRates Of(SetSample set, SetSample other, string metric)
     {
         (Measurement Own, Measurement Theirs)[] common = [.. RatioOfSums.Counted(set.Runs, metric)
             .Join(RatioOfSums.Counted(other.Runs, metric), run => run.Key.Seed, run => run.Key.Seed, (a, b) => (a, b))];
@@ -52,7 +52,7 @@ internal sealed record PairedRates(Pair[] Pairs, int Empty, RateTerms Set, RateT
 /// <param name="Most">The term of such a run with events only. Sparse cases put it far above 1.</param>
 /// <param name="Unseen">The rate's upper confidence limit if no case had the event.</param>
 internal sealed record RateTerms(
-    (ulong Seed, Bounded Value, double AtWorst)[] Terms, double Least, double Most, double Unseen)
+    (ulong Seed, CensoredValue Value, double AtWorst)[] Terms, double Least, double Most, double Unseen)
 {
     public static RateTerms Of(IEnumerable<Measurement> runs, string metric)
     {
@@ -61,14 +61,14 @@ internal sealed record RateTerms(
         double total = counts.Sum(count => count.Total);
         if (total == 0) return new RateTerms([], 0, 0, 0);
         if (all.All(run => RatioOfSums.IsZero(run, metric)))
-            return new RateTerms([.. all.Select(run => (run.Key.Seed, (Bounded)0, 0.0))], 0, 0, 0);
+            return new RateTerms([.. all.Select(run => (run.Key.Seed, (CensoredValue)0, 0.0))], 0, 0, 0);
         double rate = counts.Sum(count => count.Events) / total;
         double worst = counts.Sum(count => count.AtWorst.Events) / total;
         double size = (double)counts.Length / counts.Count(count => count.Total > 0);
         return new RateTerms(
             [
                 .. all.Zip(counts, (run, count) => (run.Key.Seed,
-                    new Bounded(Term(count, rate), count.Censored > 0 ? Bound.AtLeast : Bound.None),
+                    new CensoredValue(Term(count, rate), count.Censored > 0 ? CensoringKind.AtLeast : CensoringKind.None),
                     Term(count.AtWorst, worst))),
             ],
             worst - worst * size, rate + (1 - rate) * size,

@@ -4,7 +4,7 @@ using FlowSim.Analysis.Metrics;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>Chooses the metrics by period that a comparison of sets judges.</summary>
-internal sealed class PeriodChoice(JudgedStudy whole)
+internal sealed class PeriodChoice(StudyComparison whole)
 {
     /// <summary>The latencies that the answer on an upgrade may show.</summary>
     private static readonly string[] OfUpgrade =
@@ -69,14 +69,14 @@ internal sealed class PeriodChoice(JudgedStudy whole)
             .Union(named.Where(RunPeriods.Has).Select(MetricCatalogue.Named));
     }
 
-    /// <inheritdoc cref="Judged.IsCostOfChange"/>
-    public static bool IsCostOfChange(MetricDefinition metric, SetOfRuns set, SetOfRuns other) =>
+    /// <inheritdoc cref="PairedVerdict.IsCostOfChange"/>
+    public static bool IsCostOfChange(MetricDefinition metric, SetSample set, SetSample other) =>
         PeriodMetrics.Find(metric.Name) is { Period: Period.During or Period.Worst }
         && PlanOf(set)?.Equals(PlanOf(other)) is not true;
 
     /// <summary>The whole-run latency if the stalls of two sets may lie in a metric's period, so that
-    /// <see cref="Standstill"/> applies; otherwise the metric itself.</summary>
-    public static MetricDefinition WithStalls(MetricDefinition metric, SetOfRuns set, SetOfRuns other)
+    /// <see cref="StallGuard"/> applies; otherwise the metric itself.</summary>
+    public static MetricDefinition WithStalls(MetricDefinition metric, SetSample set, SetSample other)
     {
         if (PeriodMetrics.Find(metric.Name) is not { } part) return metric;
         bool isCalm = part.Period is Period.After
@@ -84,7 +84,7 @@ internal sealed class PeriodChoice(JudgedStudy whole)
         return isCalm ? metric : part.Latency;
     }
 
-    private static string? PlanOf(SetOfRuns set) =>
+    private static string? PlanOf(SetSample set) =>
         set.Runs.FirstOrDefault(run => run.Periods is { HasDuring: true })?.Periods!.Plan;
 
     /// <summary>A metric for the pairs of sets that it can compare, and its replacement for the others.</summary>

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Comparison;
 /// <summary>A period's length in real seconds.</summary>
 /// <param name="Seconds">A lower bound if the period outlasted the run, or is understated.</param>
 /// <param name="IsUnderstated">Whether time compression may have shortened it by an unknown amount.</param>
-internal readonly record struct RealLength(Bounded Seconds, bool IsUnderstated);
+internal readonly record struct RealLength(CensoredValue Seconds, bool IsUnderstated);
 
 /// <summary>Converts the stalls of a compressed run to real time.</summary>
 /// <remarks>
@@ -31,7 +31,7 @@ internal static class RealLengths
     {
         (double seconds, bool isUnderstated) = run.Clock is { } clock ? Stretched(run, stall, clock)
             : (stall.Length.TotalSeconds, false);
-        return new(new Bounded(seconds, stall.IsOpen || isUnderstated ? Bound.AtLeast : Bound.None), isUnderstated);
+        return new(new CensoredValue(seconds, stall.IsOpen || isUnderstated ? CensoringKind.AtLeast : CensoringKind.None), isUnderstated);
     }
 
     /// <summary>The real seconds that the plan allows a stall.</summary>
@@ -67,7 +67,7 @@ internal static class RealLengths
             if (!wait.BearsOn(stall.Of, during) || !clock.Shortens(wait.Kind)) continue;
             bool isExact = wait.Effect is WaitEffect.Blocks
                 || (wait.Effect is WaitEffect.BlocksByOverlap && clock.IsToScale(wait.Kind));
-            isUnderstated |= !isExact || clock.Of(wait.Kind).Bound is not Bound.None;
+            isUnderstated |= !isExact || clock.Of(wait.Kind).Bound is not CensoringKind.None;
             if (!isExact || wait.Until <= stretchedUntil) continue;
             SimDuration waited = wait.Until - SimTime.Max(wait.From, stretchedUntil);
             seconds += waited.TotalSeconds * (clock.Of(wait.Kind).Value - 1);

@@ -40,7 +40,7 @@ internal sealed class RequestedValues(Measurement run, RunSpec plan, DivergenceW
         int nodes = plan.Nodes.Count(node => node.Role == Role.Execution);
         if (UpgradeCounts.Of(counted, metric, nodes, IsRuledOut(metric.Name)) is not { } own) return [];
         // An unobserved node fails no expectation, so only CensoredValues marks that bound.
-        return [new MetricValue(metric.Name, own.Value.Value, counted.IsCutShort ? own.Value.Bound : Bound.None)];
+        return [new MetricValue(metric.Name, own.Value.Value, counted.IsCutShort ? own.Value.Bound : CensoringKind.None)];
     }
 
     private bool IsRuledOut(string metric)

@@ -103,17 +103,17 @@ internal sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<Measur
         double[] trends = [.. sealing.Select(run =>
             (late(run).Lag - early(run).Lag) * 60 / (middle - periods.AfterFrom).TotalSeconds)];
         double? trend = TrendOf(trends);
-        Bound OfSealing(Measurement run) => trend > 0 || run.UnsealedSince < periods.AfterUntil ? Bound.AtLeast
-            : trend < 0 ? Bound.AtMost : Bound.None;
+        CensoringKind OfSealing(Measurement run) => trend > 0 || run.UnsealedSince < periods.AfterUntil ? CensoringKind.AtLeast
+            : trend < 0 ? CensoringKind.AtMost : CensoringKind.None;
         MeasureImpact?[] measures =
         [
-            OfTransactions(ChangeMeasure.TransactionFinality, _ => Bound.None),
+            OfTransactions(ChangeMeasure.TransactionFinality, _ => CensoringKind.None),
             OfTransactions(ChangeMeasure.TransactionSeal, OfSealing),
-            Compared(Finality, "s", [.. live.Select(run => (before(run).Seconds, after(run).Seconds, Bound.None))]),
+            Compared(Finality, "s", [.. live.Select(run => (before(run).Seconds, after(run).Seconds, CensoringKind.None))]),
             Compared(SealingLag, "blocks",
                 [.. sealing.Select(run => (before(run).Lag, after(run).Lag, OfSealing(run)))]),
             Compared(BlockInterval, "s", [.. live.Where(run => before(run).Spanned > 0)
-                .Select(run => (before(run).Interval, after(run).Interval, Bound.None))]),
+                .Select(run => (before(run).Interval, after(run).Interval, CensoringKind.None))]),
         ];
         return new RolloutImpact(periods, [.. measures.OfType<MeasureImpact>()])
         {
@@ -125,7 +125,7 @@ internal sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<Measur
             GrowingRuns = trends.Count(one => one >= LeastTrend),
         };
 
-        MeasureImpact? OfTransactions(ChangeMeasure measure, Func<Measurement, Bound> bound)
+        MeasureImpact? OfTransactions(ChangeMeasure measure, Func<Measurement, CensoringKind> bound)
         {
             MeasureImpact? compared = Compared(NameOf(measure), "s",
                 [.. live.SelectMany(run => Latencies(run, periods, measure, bound(run)))]);
@@ -154,13 +154,13 @@ internal sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<Measur
         new(run.Divergence!.Performance!, PeriodSums.IndexOf(from), PeriodSums.IndexOf(until));
 
     /// <summary>The mean latency of the transactions that reached a status in each period; empty without any.</summary>
-    private static (double Before, double After, Bound Bound)[] Latencies(
-        Measurement run, ImpactPeriods periods, ChangeMeasure measure, Bound bound)
+    private static (double Before, double After, CensoringKind Bound)[] Latencies(
+        Measurement run, ImpactPeriods periods, ChangeMeasure measure, CensoringKind bound)
     {
         if (Sums(run, periods.BeforeFrom, periods.BeforeUntil).Mean(measure) is not { } before) return [];
         if (Sums(run, periods.AfterFrom, periods.AfterUntil).TransactionTime(measure, before) is not { } after)
             return [];
-        return [(before, after.Value, after.Bound is Bound.None ? bound : after.Bound)];
+        return [(before, after.Value, after.Bound is CensoringKind.None ? bound : after.Bound)];
     }
 
     /// <summary>A run's <see cref="MeasureImpact.Peak"/>; null if no transaction reached the status then.</summary>
@@ -170,10 +170,10 @@ internal sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<Measur
         .Max(sums => sums.Mean(measure));
 
     private static MeasureImpact? Compared(
-        string name, string unit, (double Before, double After, Bound Bound)[] runs) =>
+        string name, string unit, (double Before, double After, CensoringKind Bound)[] runs) =>
         runs.Length == 0 ? null : new MeasureImpact(name, Median.Of([.. runs.Select(run => run.Before)], unit)!,
-            Median.Of([.. runs.Select(run => new Bounded(run.After, run.Bound))], unit)!,
-            Median.Of([.. runs.Select(run => new Bounded(run.After - run.Before, run.Bound))], unit)!);
+            Median.Of([.. runs.Select(run => new CensoredValue(run.After, run.Bound))], unit)!,
+            Median.Of([.. runs.Select(run => new CensoredValue(run.After - run.Before, run.Bound))], unit)!);
 
     /// <summary>
     /// The median trend of the runs. Null if it is smaller than <see cref="LeastTrend"/>, or if its confidence interval

@@ -87,7 +87,7 @@ internal sealed class RunClock
                              let stall = new Stall(one.Of, wait.From, wait.Until - wait.From, IsOpen: false)
                              select (wait.During, RealLengths.Of(run, stall).Seconds.Value));
             // What the end of a stall sets off follows it at once.
-            periods.Add(InRealTime(until, until + Layer.Tolerance));
+            periods.Add(InRealTime(until, until + StageProgress.Tolerance));
         }
 
         RealTimeBlocks? blocks = run.Health?.RealTimeBlocks;

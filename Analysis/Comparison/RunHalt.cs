@@ -89,7 +89,7 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     /// The start of the finalization or execution halt that is ongoing at a given time; null without one. Such a halt
     /// hides whether nodes would have diverged.
     /// </summary>
-    internal static SimTime? CutSince(UpgradeCourse course, SimTime at) =>
+    internal static SimTime? CutSince(UpgradeTimeline course, SimTime at) =>
         Standstills(course, "finality", at).Concat(Standstills(course, "execution", at)).Min(one => (SimTime?)one.From);
 
     /// <summary>What a halt stopped, and whether that may resume.</summary>
@@ -112,7 +112,7 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     private static HaltKind KindAtEnd(RunStall halt)
     {
         if (halt.Stage is not StalledStage.Finalization) return KindOf(halt);
-        double earliest = halt.Simulated.From!.Value.TotalSeconds - Layer.Tolerance.TotalSeconds;
+        double earliest = halt.Simulated.From!.Value.TotalSeconds - StageProgress.Tolerance.TotalSeconds;
         bool hasFork = halt.Run.Starts.SelectMany(start => start.Detections)
             .Any(found => found.By == Detector.Suppressor && found.AtSeconds >= earliest);
         if (hasFork) return HaltKind.ExecutionFork;
@@ -145,7 +145,7 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
         return ongoing.FirstOrDefault() ?? MergedStalls.Entry(run, StalledStage.Execution, unexecuted);
     }
 
-    private static Outage[] Standstills(UpgradeCourse course, string layer, SimTime at) =>
+    private static Outage[] Standstills(UpgradeTimeline course, string layer, SimTime at) =>
         [.. course.Layers.Where(one => one.Name == layer)
             .SelectMany(one => one.Standstills).Where(stall => Lasts(stall, at, RunStalls.ShortestHalt))];
 
@@ -154,13 +154,13 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
         stall is { } during && during.From + age < at && !(during.Until <= at);
 }
 
-/// <summary>Stalls longer than <see cref="Layer.Tolerance"/> of finalization, execution or sealing.</summary>
+/// <summary>Stalls longer than <see cref="StageProgress.Tolerance"/> of finalization, execution or sealing.</summary>
 /// <param name="Name">The layer: finality, execution or sealing.</param>
 /// <param name="Resumed">The longest stall of each run whose stalls all ended; adjacent stalls are merged.</param>
 /// <param name="Unresolved">Runs that ended during a stall.</param>
 internal sealed record LayerStalls(string Name, IReadOnlyList<SimDuration> Resumed, int Unresolved)
 {
-    internal static LayerStalls Of(string name, IEnumerable<LayerCourse> runs, DivergenceWindow window)
+    internal static LayerStalls Of(string name, IEnumerable<StageTimeline> runs, DivergenceWindow window)
     {
         Outage[][] stalled = [.. runs.Select(run => In(run, window)).Where(run => run.Length > 0)];
         return new LayerStalls(name, [.. stalled.Where(run => run[^1].Until is not null)
@@ -168,6 +168,6 @@ internal sealed record LayerStalls(string Name, IReadOnlyList<SimDuration> Resum
             stalled.Count(run => run[^1].Until is null));
     }
 
-    internal static Outage[] In(LayerCourse run, DivergenceWindow window) => [.. Outage.Union(run.Standstills)
-        .Where(stall => stall.From + Layer.Tolerance < window.Until && !(stall.Until < window.From))];
+    internal static Outage[] In(StageTimeline run, DivergenceWindow window) => [.. Outage.Union(run.Standstills)
+        .Where(stall => stall.From + StageProgress.Tolerance < window.Until && !(stall.Until < window.From))];
 }

@@ -114,6 +114,6 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
     {
         if (Run.Clock is null || Simulated.From is not { } from) return OwnLength;
         double seconds = (RunClock.RealTime(Run, from + Simulated.Length) - Start!.Value).TotalSeconds;
-        return OwnLength with { Seconds = new Bounded(Math.Max(seconds, OwnLength.Seconds.Value), Bound.AtLeast) };
+        return OwnLength with { Seconds = new CensoredValue(Math.Max(seconds, OwnLength.Seconds.Value), CensoringKind.AtLeast) };
     }
 }

@@ -121,7 +121,7 @@ internal static class RunStalls
 
     /// <summary>Whether a run was halted in its divergence window, and was not sealing at its end.</summary>
     private static bool IsUnsealedAfterHalt(Measurement run) =>
-        run[WindowMetrics.Halted.Name] > 0 && DivergenceMetrics.DowntimeOf(run)?.Bound is not Bound.None;
+        run[WindowMetrics.Halted.Name] > 0 && DivergenceMetrics.DowntimeOf(run)?.Bound is not CensoringKind.None;
 
     private static SymptomKind? Explanation(RunStall stall, RunStall[] grave)
     {

@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Comparison;
 /// transactions; the load as a multiple of capacity; the number of crashes; the schedule's error as a share, positive
 /// if late. Null if the kind has none, or it is unknown.
 /// </param>
-internal sealed record RunSymptom(SymptomKind Kind, Measurement Run, Bounded? Size = null)
+internal sealed record RunSymptom(SymptomKind Kind, Measurement Run, CensoredValue? Size = null)
 {
     /// <summary>What halted; null for other kinds.</summary>
     public StalledStage? Halted { get; init; }

@@ -21,7 +21,7 @@ internal readonly record struct RunsWithAny(int Affected, int Censored, int Runs
     };
 
     /// <summary>Counts the affected and censored runs; null without runs.</summary>
-    public static RunsWithAny? Of(IReadOnlyList<Bounded> counts) => counts.Count == 0 ? null : new(
+    public static RunsWithAny? Of(IReadOnlyList<CensoredValue> counts) => counts.Count == 0 ? null : new(
         counts.Count(count => count.Value != 0), counts.Count(count => count is { Value: 0, High: > 0 }), counts.Count);
 }
 

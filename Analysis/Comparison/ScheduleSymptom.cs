@@ -34,11 +34,11 @@ internal static class ScheduleSymptom
 
     /// <summary>By how many seconds a drifting run's worst epoch ended late, or early if negative. Null if none ended,
     /// or if most of the drift came afterwards.</summary>
-    public static Bounded? FindEpochError(Measurement run)
+    public static CensoredValue? FindEpochError(Measurement run)
     {
         if (run is not { Clock: null, Health: { Drift: { } drift, End: { } end } }) return null;
         if (run.Find(EpochEnds.WorstError.Name) is not { } error) return null;
-        return error.Value / (drift * end.TotalSeconds) >= 0.5 ? error : (Bounded?)null;
+        return error.Value / (drift * end.TotalSeconds) >= 0.5 ? error : (CensoredValue?)null;
     }
 
     /// <summary>Takes the verdicts on the schedule from a run that has none.</summary>

@@ -69,27 +69,27 @@ internal sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string>
 
     /// <summary>Checks a set against this limit.</summary>
     /// <returns>Null if the set meets the limit.</returns>
-    public Breach? Of(string set, RunsThere there) => Check(set, there) is { Verdict: not BoundVerdict.Met } check
+    public Breach? Of(string set, VariantRuns there) => Check(set, there) is { Verdict: not BoundVerdict.Met } check
         ? new Breach(this, there.Condition, check.Estimate, IsShown: check.Verdict is BoundVerdict.Missed)
         : null;
 
     /// <summary>The estimate that the limit is compared with; null if there is none.</summary>
-    internal Estimate? EstimateOf(string set, RunsThere there) => Check(set, there)?.Estimate;
+    internal Estimate? EstimateOf(string set, VariantRuns there) => Check(set, there)?.Estimate;
 
     /// <summary>The runs of a set that break the limit, however few they are; null for none.</summary>
-    public RareBreach? RareOf(string set, RunsThere there)
+    public RareBreach? RareOf(string set, VariantRuns there)
     {
         // For a metric of the observation window, the limit applies to the mean, which already includes rare runs.
         if (Limit.Metric.IsOfWindow || Check(set, there) is not { } check) return null;
         if (Than is not null && check.Cause is UnknownCause.Untested) return null;
-        Bounded[] all = [.. check.Runs.Select(run => run.Found.Value).OfType<Bounded>()];
-        Bounded[] beyond = [.. all.Where(one => !Limit.IsMet(one)).OrderByDescending(one => Limit.Excess(one.Value))];
+        CensoredValue[] all = [.. check.Runs.Select(run => run.Found.Value).OfType<CensoredValue>()];
+        CensoredValue[] beyond = [.. all.Where(one => !Limit.IsMet(one)).OrderByDescending(one => Limit.Excess(one.Value))];
         return beyond.Length == 0 ? null : new RareBreach(this, there.Condition, beyond.Length, all.Length, beyond[0])
         {
             Symptoms = Limit.SymptomsIn([.. check.Runs.Select(run => run.Run).OfType<Measurement>()]),
         };
     }
 
-    private SetCheck? Check(string set, RunsThere there) =>
+    private SetCheck? Check(string set, VariantRuns there) =>
         AppliesTo(set) ? BoundJudge.OfLimits.Judge(this, set, there) : null;
 }

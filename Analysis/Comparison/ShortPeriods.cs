@@ -11,21 +11,21 @@ namespace FlowSim.Analysis.Comparison;
 internal static class ShortPeriods
 {
     /// <summary>Withholds a verdict if the periods' lengths could explain the difference.</summary>
-    public static Claim Reserved(Judged verdict, JudgedMetric metric, SetOfRuns set, SetOfRuns reference)
+    public static VerdictKind Reserved(PairedVerdict verdict, ComparedMetric metric, SetSample set, SetSample reference)
     {
-        if (verdict.Claim is not (Claim.Better or Claim.Worse)) return verdict.Claim;
+        if (verdict.Claim is not (VerdictKind.Better or VerdictKind.Worse)) return verdict.Claim;
         if (PeriodMetrics.Find(metric.Metric.Name) is not { Level: > 0.5, Period: Period.Before or Period.After } tail)
             return verdict.Claim;
-        double allowance = verdict.Claim is Claim.Better
+        double allowance = verdict.Claim is VerdictKind.Better
             ? Allowance(tail, set, reference)
             : Allowance(tail, reference, set);
         bool isExplained = allowance > 0 && Math.Abs(verdict.Sample!.Mean) <= metric.Margin + allowance;
-        return isExplained ? Claim.Incomplete : verdict.Claim;
+        return isExplained ? VerdictKind.Incomplete : verdict.Claim;
     }
 
     /// <summary>By how much more a leader's period may understate the quantile, if both have the rival's waits.
     /// </summary>
-    private static double Allowance(PeriodMetric tail, SetOfRuns leader, SetOfRuns rival)
+    private static double Allowance(PeriodMetric tail, SetSample leader, SetSample rival)
     {
         LatencyTail own = new(tail, tail.Period, leader.Runs), theirs = new(tail, tail.Period, rival.Runs);
         return theirs.Scale * (1 / theirs.WaitsIn(own.Seconds) - 1 / theirs.WaitsIn(theirs.Seconds));

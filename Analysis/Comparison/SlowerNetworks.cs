@@ -23,42 +23,42 @@ internal static class SlowerNetworks
     public static bool CanLower(string metric) => Lowered.Contains(PeriodMetrics.Plain(metric));
 
     /// <summary>Takes the direction from a comparison in which the slower network has the lower latency.</summary>
-    public static Judged Reserved(
-        Judged verdict, MetricDefinition metric, SetOfRuns set, SetOfRuns reference, Criteria criteria)
+    public static PairedVerdict Reserved(
+        PairedVerdict verdict, MetricDefinition metric, SetSample set, SetSample reference, Criteria criteria)
     {
         if (!criteria.DifferOnlyInEnvironment(set.Name, reference.Name) || !CanLower(metric.Name)) return verdict;
         if (verdict is not { Difference.Value: var typical, Sample.Mean: var mean }) return verdict;
-        bool isSignificant = verdict.Claim is Claim.Better or Claim.Worse or Claim.Differs;
+        bool isSignificant = verdict.Claim is VerdictKind.Better or VerdictKind.Worse or VerdictKind.Differs;
         if (!FavoursSlower(typical) && !(isSignificant && FavoursSlower(mean))) return verdict;
-        return verdict with { FavoursSlower = true, Claim = isSignificant ? Claim.Differs : verdict.Claim };
+        return verdict with { FavoursSlower = true, Claim = isSignificant ? VerdictKind.Differs : verdict.Claim };
 
         bool FavoursSlower(double change) =>
             change < 0 ? IsSlower(set, reference, metric) : change > 0 && IsSlower(reference, set, metric);
     }
 
     /// <summary>The latencies that are visibly lower with some slower set, without their periods.</summary>
-    public static IEnumerable<string> LoweredIn(JudgedStudy study) =>
+    public static IEnumerable<string> LoweredIn(StudyComparison study) =>
         from metric in study.Metrics
         where CanLower(metric.Metric.Name)
         where metric.Against.SelectMany(pairs => pairs).Any(IsVisible) || FallsWithSize(study, metric)
         select PeriodMetrics.Plain(metric.Metric.Name);
 
-    private static bool IsVisible(Judged pair) => pair is { FavoursSlower: true, Difference: { } change }
+    private static bool IsVisible(PairedVerdict pair) => pair is { FavoursSlower: true, Difference: { } change }
         && Math.Abs(change.Value) > Resolution && !(change.HasInterval && change.Low <= 0 && change.High >= 0);
 
     /// <summary>Networks of different sizes have no pairs of runs, so their medians are compared.</summary>
-    private static bool FallsWithSize(JudgedStudy study, JudgedMetric latency)
+    private static bool FallsWithSize(StudyComparison study, ComparedMetric latency)
     {
         if (study.Committees is [] || study.Find(Runtime) is not { } runtime) return false;
         return study.Study.Sets.Any(set => study.Study.Sets.Any(other =>
             study.Criteria.DifferOnlyInEnvironment(set, other)
             && Exceeds(runtime, set, other) && Exceeds(latency, other, set)));
 
-        bool Exceeds(JudgedMetric metric, string set, string other) =>
+        bool Exceeds(ComparedMetric metric, string set, string other) =>
             study.FigureOf(metric, set)?.Estimate?.Value - study.FigureOf(metric, other)?.Estimate?.Value > Resolution;
     }
 
-    private static bool IsSlower(SetOfRuns set, SetOfRuns other, MetricDefinition latency)
+    private static bool IsSlower(SetSample set, SetSample other, MetricDefinition latency)
     {
         Estimate? longer = Change(set, other, Runtime);
         if (longer?.Value > Resolution) return true;
@@ -69,6 +69,6 @@ internal static class SlowerNetworks
         return Change(other, set, PeriodMetrics.In(PublicationDelays.P50.Name, period))?.Value > Resolution;
     }
 
-    private static Estimate? Change(SetOfRuns set, SetOfRuns other, MetricDefinition metric) =>
+    private static Estimate? Change(SetSample set, SetSample other, MetricDefinition metric) =>
         Median.Of([.. set.Pairs(other, metric.Name).Select(pair => pair.This.Value - pair.Other.Value)], metric.Unit);
 }

@@ -4,7 +4,7 @@ using FlowSim.Analysis.Metrics;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>One metric over all sets, the baseline first.</summary>
-internal sealed record MetricComparison(MetricDefinition Metric, IReadOnlyList<SetFigure> Sets);
+internal sealed record MetricComparison(MetricDefinition Metric, IReadOnlyList<SetEstimate> Sets);
 
 /// <summary>The estimates for the parameter sets of one scenario; the first set is the baseline.</summary>
 /// <param name="Sets">Names of the sets in the order given.</param>
@@ -17,13 +17,13 @@ internal sealed record Study(
     /// <exception cref="ArgumentException">No runs, several scenarios, or a run given twice.</exception>
     public static Study Of(IReadOnlyList<Measurement> runs)
     {
-        SetOfRuns[] sets = SetOfRuns.Group(runs);
+        SetSample[] sets = SetSample.Group(runs);
         bool isOfUpgrade = runs.Any(run => run.ZeroByConstruction is not null);
         return new Study(runs[0].Key.Scenario, [.. sets.Select(set => set.Name)],
             runs.Select(run => run.Key.Seed).Distinct().Count(),
             [.. (isOfUpgrade ? MetricCatalogue.Known : MetricCatalogue.All)
                 .Where(metric => !MetricCatalogue.IsOnRequest(metric.Name)
                     || runs[0].Counts?.ContainsKey(metric.Name) is true)
-                .Select(metric => new MetricComparison(metric, [.. sets.Select(set => SetFigure.Of(set, metric))]))]);
+                .Select(metric => new MetricComparison(metric, [.. sets.Select(set => SetEstimate.Of(set, metric))]))]);
     }
 }

@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Comparison;
 /// protocol's timing. Each listed part depends on protocol time, or varied with the compression factor in
 /// Library/Studies/time-compression.yaml.
 /// </summary>
-public enum TimedFigure : byte
+public enum TimedEstimate : byte
 {
     /// <summary>The time to detection, and how many divergences went undetected.</summary>
     Detection,
@@ -48,10 +48,10 @@ public sealed record TimeCompression(int Factor)
     internal bool KeepsBiasedValues { get; init; }
 
     /// <summary>The parts of the result that reports omit, because they say nothing about real time.</summary>
-    public IReadOnlyList<TimedFigure> Withheld => ShortensWaits ? [TimedFigure.Stalls] : [];
+    public IReadOnlyList<TimedEstimate> Withheld => ShortensWaits ? [TimedEstimate.Stalls] : [];
 
     /// <summary>The parts of the result that reports show as they were observed, although they may be biased.</summary>
-    public IReadOnlyList<TimedFigure> Marked => [.. Enum.GetValues<TimedFigure>().Except(Withheld)];
+    public IReadOnlyList<TimedEstimate> Marked => [.. Enum.GetValues<TimedEstimate>().Except(Withheld)];
 
     /// <summary>The real time that a simulated one stands for on the operators' schedule.</summary>
     internal SimTime RealTime(SimTime simulated) => RunClock.OnSchedule(simulated, Factor);

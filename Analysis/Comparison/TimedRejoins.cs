@@ -31,7 +31,7 @@ internal sealed record TimedRejoins(bool IsMistimed, long? OldBlocks)
 
     /// <summary>Whether a set must not be compared in a metric, because its nodes miss fewer old blocks than was
     /// asked for.</summary>
-    public static bool IsUnranked(SetOfRuns set, MetricDefinition metric) =>
+    public static bool IsUnranked(SetSample set, MetricDefinition metric) =>
         CountIn(metric.Name) && set.Runs.Any(run => run.HasMistimedRejoins);
 
     private static long? Missed(Measurement run, string node)

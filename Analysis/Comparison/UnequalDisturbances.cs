@@ -18,10 +18,10 @@ internal static class UnequalDisturbances
             : null;
 
     /// <summary>Whether two sets cannot be compared in a metric.</summary>
-    public static bool Dilute(MetricDefinition metric, SetOfRuns set, SetOfRuns other) =>
+    public static bool Dilute(MetricDefinition metric, SetSample set, SetSample other) =>
         FindReplacement(metric) is not null && Differ(set, other);
 
-    public static bool Differ(SetOfRuns set, SetOfRuns other) => Differ(set.Disturbed, other.Disturbed);
+    public static bool Differ(SetSample set, SetSample other) => Differ(set.Disturbed, other.Disturbed);
 
     /// <summary>Whether both sets have temporary disturbances, and those of one last longer.</summary>
     public static bool Differ(DisturbedTime? time, DisturbedTime? otherTime)

@@ -10,14 +10,14 @@ internal static class UpgradeCounts
     /// <summary>A run's count and its worst case; null if it has no meaning under the run's plan.</summary>
     /// <param name="nodes">The number of execution nodes.</param>
     /// <param name="isZero">Whether the plan rules out that any of them diverges.</param>
-    public static (Bounded Value, double Worst)? Of(CountedRun run, MetricDefinition metric, int nodes, bool isZero)
+    public static (CensoredValue Value, double Worst)? Of(CountedRun run, MetricDefinition metric, int nodes, bool isZero)
     {
         if (nodes == 0 || (metric == ExposureMetrics.Starts && !run.Rule.EndsByItself)) return null;
         int count = metric == ExposureMetrics.Starts ? run.ExposedStarts : run.DivergedNodes(Role.Execution);
         int unobserved = run.UnobservedOf(Role.Execution);
         bool isFinal = isZero || (metric == ExposureMetrics.Diverged && count == nodes);
         if (isFinal || (!run.IsCutShort && unobserved == 0)) return (count, count);
-        return (new Bounded(count, Bound.AtLeast), run.IsCutShort ? Math.Max(count, nodes) : count + unobserved);
+        return (new CensoredValue(count, CensoringKind.AtLeast), run.IsCutShort ? Math.Max(count, nodes) : count + unobserved);
     }
 
     /// <summary>The mean count with its 95% confidence interval; null without runs.</summary>
@@ -25,12 +25,12 @@ internal static class UpgradeCounts
     /// the worst case of each censored run.</remarks>
     /// <param name="nodes">The execution nodes that can diverge in a run.</param>
     public static Estimate? Mean(
-        IReadOnlyList<(Bounded Value, double Worst)> runs, MetricDefinition metric, int nodes, bool isZero)
+        IReadOnlyList<(CensoredValue Value, double Worst)> runs, MetricDefinition metric, int nodes, bool isZero)
     {
         if (runs.Count == 0) return null;
         if (isZero) return new Estimate(0, 0, 0, metric.Unit, runs.Count) { IsRange = true };
         double[] observed = [.. runs.Select(run => run.Value.Value)], worst = [.. runs.Select(run => run.Worst)];
-        int censored = runs.Count(run => run.Value.Bound is not Bound.None);
+        int censored = runs.Count(run => run.Value.Bound is not CensoringKind.None);
         Estimate mean = Interval(observed, metric, nodes);
         return censored == 0 ? mean : mean with
         {
@@ -43,7 +43,7 @@ internal static class UpgradeCounts
     private static Estimate Interval(double[] counts, MetricDefinition metric, int nodes)
     {
         if (metric == ExposureMetrics.Starts)
-            return BoundedMean.Of(counts, 0, counts.Append(nodes).Max(), metric.Unit)!;
+            return CensoredMean.Of(counts, 0, counts.Append(nodes).Max(), metric.Unit)!;
         Estimate share = ClusteredRate.OfShares(counts.Select(count => count / nodes))!;
         return new Estimate(counts.Average(), nodes * share.Low, nodes * share.High, metric.Unit, counts.Length)
         { IsRange = true };

@@ -64,10 +64,10 @@ internal sealed record WindowedCase(
     /// Simulated seconds from the divergence to its detection; null without a divergence. If undetected, it is censored
     /// at the repair or the end of the run.
     /// </summary>
-    public Bounded? TimeToDetection => Simulated is not null ? Simulated.TimeToDetection
+    public CensoredValue? TimeToDetection => Simulated is not null ? Simulated.TimeToDetection
         : Case.Divergence is not { } divergence ? null
-        : new Bounded(((divergence.DetectedAt ?? divergence.RepairedAt ?? RunEnd) - divergence.At).TotalSeconds,
-            divergence.DetectedAt is null ? Bound.AtLeast : Bound.None);
+        : new CensoredValue(((divergence.DetectedAt ?? divergence.RepairedAt ?? RunEnd) - divergence.At).TotalSeconds,
+            divergence.DetectedAt is null ? CensoringKind.AtLeast : CensoringKind.None);
 
     /// <summary>Whether the run ended before the node had worked again, so that its exposure may be unknown.</summary>
     internal bool IsUnfinished { get; init; }
@@ -107,7 +107,7 @@ internal sealed record WindowedCase(
     internal static IEnumerable<WindowedCase> Of(
         Measurement run, DivergenceWindow window, RunSpec? plan = null, UnobservedNode[]? unobserved = null)
     {
-        UpgradeCourse course = run.Upgrade!;
+        UpgradeTimeline course = run.Upgrade!;
         SimTime close = window.LastHeight is null ? SimTime.Min(window.Until, course.End) : course.End;
         bool endedEarly = window.Outlasts(run);
         SimTime? cut = window.LastHeight is not null && !endedEarly ? null

@@ -19,7 +19,7 @@ internal sealed class IdleRecorder
     /// <summary>The draw of a loading time that hardly any node exceeds.</summary>
     private const ulong Slowest = ulong.MaxValue - ulong.MaxValue / 10_000;
 
-    private readonly Scene scene;
+    private readonly ObservedState scene;
     private readonly IReadOnlyList<NodeCases> cases;
     private readonly Watch[] watches;
     private readonly SimDuration loading;
@@ -31,7 +31,7 @@ internal sealed class IdleRecorder
     private Height highestFinal;
     private Height highestExecuted;
 
-    public IdleRecorder(Scene scene, IReadOnlyList<NodeCases> cases)
+    public IdleRecorder(ObservedState scene, IReadOnlyList<NodeCases> cases)
     {
         (this.scene, this.cases) = (scene, cases);
         watches = [.. cases.Select(_ => new Watch())];
@@ -39,7 +39,7 @@ internal sealed class IdleRecorder
     }
 
     /// <summary>
-    /// Handles a node's notice. Call it after updating the node's cases, and before <see cref="Scene"/> records its new
+    /// Handles a node's notice. Call it after updating the node's cases, and before <see cref="ObservedState"/> records its new
     /// image.
     /// </summary>
     public void On(int node, Notice notice, SimTime at)

@@ -13,7 +13,7 @@ namespace FlowSim.Analysis.Divergence;
 /// </remarks>
 internal sealed class NetworkReference
 {
-    private readonly Luck.Purpose chance;
+    private readonly KeyedRandom.Purpose chance;
     private readonly IBehaviours[] behaviours;
 
     /// <summary>For each image, the index of the image that introduced its execution rules.</summary>
@@ -198,5 +198,5 @@ internal sealed class UnplannedRuleChange : IOutcome
 
     public long Count { get; private set; }
 
-    public void End(Scene scene, SimTime at) => Count = scene.Specification.Network?.FirstSealedChange is null ? 0 : 1;
+    public void End(ObservedState scene, SimTime at) => Count = scene.Specification.Network?.FirstSealedChange is null ? 0 : 1;
 }

@@ -17,6 +17,6 @@ internal sealed record BiasedMetrics(HashSet<string> Unmeasured, HashSet<string>
 
     /// <summary>A value as a lower bound, if it is understated.</summary>
     /// <remarks>A run's own values stay exact, as their censoring also tells whether a stall outlasted it.</remarks>
-    public Bounded Censor(string metric, Bounded value) =>
-        value.Bound is Bound.None && Understates(metric, value.Value) ? value with { Bound = Bound.AtLeast } : value;
+    public CensoredValue Censor(string metric, CensoredValue value) =>
+        value.Bound is CensoringKind.None && Understates(metric, value.Value) ? value with { Bound = CensoringKind.AtLeast } : value;
 }

@@ -33,7 +33,7 @@ internal sealed record Health
     public IReadOnlyList<OperatorWait> Waits { get; init; } = [];
 
     /// <summary>The seconds in epoch fallback mode; null unless the network entered it during the run.</summary>
-    public Bounded? Fallback { get; init; }
+    public CensoredValue? Fallback { get; init; }
 
     /// <summary>The share of transactions that were refused, lost or late; null without clients.</summary>
     public double? UnsealedShare { get; init; }
@@ -46,7 +46,7 @@ internal sealed record Health
     public IReadOnlyList<Overload> Overloads { get; init; } = [];
 
     /// <summary>Null without load steps.</summary>
-    public LoadCourse? Load { get; init; }
+    public LoadTimeline? Load { get; init; }
 
     /// <summary>Null without clients.</summary>
     public TransactionFates? Fates { get; init; }
@@ -188,9 +188,9 @@ internal sealed record HeldRollout(string Image, int Restarted, int Planned, boo
 /// <param name="Factor">The factor of the operators' schedule.</param>
 /// <param name="Downtime">That of downtimes, which is smaller if compression reached their floor.</param>
 /// <param name="SwapDelay">That of swap delays.</param>
-internal sealed record RealClock(int Factor, Bounded Downtime, Bounded SwapDelay)
+internal sealed record RealClock(int Factor, CensoredValue Downtime, CensoredValue SwapDelay)
 {
-    public Bounded Of(WaitKind kind) => kind switch
+    public CensoredValue Of(WaitKind kind) => kind switch
     {
         WaitKind.Downtime => Downtime,
         WaitKind.SwapDelay => SwapDelay,

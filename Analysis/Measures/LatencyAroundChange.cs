@@ -39,7 +39,7 @@ internal sealed record ChangePhases(RunPeriod? Before, RunPeriod? During, RunPer
 /// <summary>A measure's mean in each phase; null where it is unmeasured.</summary>
 /// <param name="Peak">The highest mean over 30 s from the first step until the last phase.</param>
 internal sealed record PhaseValues(
-    ChangeMeasure Measure, Bounded? Before, Bounded? During, Bounded? Peak, Bounded? After);
+    ChangeMeasure Measure, CensoredValue? Before, CensoredValue? During, CensoredValue? Peak, CensoredValue? After);
 
 /// <summary>A measure over time, in thousandths of its unit; null where nothing completed.</summary>
 internal sealed record MeasureCurve(ChangeMeasure Measure, IReadOnlyList<int?> Thousandths);

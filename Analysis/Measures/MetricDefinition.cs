@@ -13,7 +13,7 @@ namespace FlowSim.Analysis.Measures;
 /// <param name="Decimals">Decimal places in tables; files keep full precision. Counts need some too: tables show their
 /// mean, and one run in twenty must not round to zero.</param>
 internal sealed record MetricDefinition(
-    string Name, string Unit, string Meaning, Criterion Criterion, Unfinished Unfinished, int Decimals)
+    string Name, string Unit, string Meaning, Criterion Criterion, CensoringPolicy Unfinished, int Decimals)
 {
     /// <summary>The equivalent Prometheus metric in flow-go (module/metrics at dd885b28462c), for comparison with a
     /// live dashboard; null if flow-go has none.</summary>
@@ -79,7 +79,7 @@ internal sealed record MetricDefinition(
 }
 
 /// <summary>A metric's preferred direction.</summary>
-internal enum Good
+internal enum PreferredDirection
 {
     /// <summary>Descriptive: the preferred direction depends on the question.</summary>
     Neither,
@@ -99,50 +99,50 @@ internal enum Good
 /// </remarks>
 /// <param name="Margin">The equivalence margin.</param>
 /// <param name="Why">Why differences within the margin do not matter.</param>
-internal sealed record Criterion(Good Good, Margin Margin, string Why)
+internal sealed record Criterion(PreferredDirection Good, Margin Margin, string Why)
 {
     /// <summary>The criterion for failure counts: every occurrence matters.</summary>
-    public static readonly Criterion NoneIsBest = Absolute(Good.Lower, 0.01, "one case in 100 runs matters");
+    public static readonly Criterion NoneIsBest = Absolute(PreferredDirection.Lower, 0.01, "one case in 100 runs matters");
 
     /// <summary>The criterion for counts of neutral events.</summary>
-    public static readonly Criterion HowOften = Relative(Good.Neither, 0.05, MarginReasons.Chosen);
+    public static readonly Criterion HowOften = Relative(PreferredDirection.Neither, 0.05, MarginReasons.Chosen);
 
     /// <summary>A criterion whose margin is relative to the baseline.</summary>
-    public static Criterion Relative(Good good, double share, string why) => new(good, new Margin(share, true), why);
+    public static Criterion Relative(PreferredDirection good, double share, string why) => new(good, new Margin(share, true), why);
 
     /// <summary>A criterion whose margin is in the metric's unit.</summary>
-    public static Criterion Absolute(Good good, double width, string why) => new(good, new Margin(width, false), why);
+    public static Criterion Absolute(PreferredDirection good, double width, string why) => new(good, new Margin(width, false), why);
 
     public string Direction => Good switch
     {
-        Good.Neither => "no direction",
-        Good.Lower => "lower is better",
-        Good.Higher => "higher is better",
-        Good.Zero => "0 is best",
+        PreferredDirection.Neither => "no direction",
+        PreferredDirection.Lower => "lower is better",
+        PreferredDirection.Higher => "higher is better",
+        PreferredDirection.Zero => "0 is best",
         _ => throw new InvalidOperationException($"{Good} has no words"),
     };
 
     /// <summary>The value used in comparisons: the absolute value if 0 is best.</summary>
-    public Bounded Compared(Bounded value) => Good == Good.Zero ? value.Magnitude : value;
+    public CensoredValue Compared(CensoredValue value) => Good == PreferredDirection.Zero ? value.Magnitude : value;
 
     /// <summary>
     /// The kind of bound to report when a metric's true value may be worse than measured: a lower bound if lower is
     /// better.
     /// </summary>
-    public Bound OrWorse => Good switch
+    public CensoringKind OrWorse => Good switch
     {
-        Good.Neither or Good.Zero => Bound.InPart,
-        Good.Lower => Bound.AtLeast,
-        Good.Higher => Bound.AtMost,
+        PreferredDirection.Neither or PreferredDirection.Zero => CensoringKind.InPart,
+        PreferredDirection.Lower => CensoringKind.AtLeast,
+        PreferredDirection.Higher => CensoringKind.AtMost,
         _ => throw new InvalidOperationException($"{Good} has no worse"),
     };
 
     /// <summary>Whether a positive difference of compared values is good; null if neither sign is.</summary>
     public bool? IsHigherGood => Good switch
     {
-        Good.Neither => null,
-        Good.Lower or Good.Zero => false,
-        Good.Higher => true,
+        PreferredDirection.Neither => null,
+        PreferredDirection.Lower or PreferredDirection.Zero => false,
+        PreferredDirection.Higher => true,
         _ => throw new InvalidOperationException($"{Good} has no sign"),
     };
 }
@@ -200,23 +200,23 @@ internal sealed record Requirement(string Text, Predicate<RunSpec> IsMet)
 }
 
 /// <summary>Censoring policy: how a metric counts work still unfinished when the run ends.</summary>
-internal sealed class Unfinished
+internal sealed class CensoringPolicy
 {
     /// <summary>The metric counts events or reads a state, so nothing is pending.</summary>
-    public static readonly Unfinished Nothing = new("not applicable");
+    public static readonly CensoringPolicy Nothing = new("not applicable");
 
     /// <summary>The value covers the whole run, however the chain ended.</summary>
-    public static readonly Unfinished UpToTheEnd = new("counted up to the end of the run");
+    public static readonly CensoringPolicy UpToTheEnd = new("counted up to the end of the run");
 
     /// <summary>A quantile that falls among unfinished durations is censored.</summary>
-    public static readonly Unfinished Longer = new("censored: counted once it exceeds the quantile");
+    public static readonly CensoringPolicy Longer = new("censored: counted once it exceeds the quantile");
 
     /// <summary>Unfinished work counts only once overdue.</summary>
-    public static readonly Unfinished Overdue = new("counted up to the end of the run if overdue");
+    public static readonly CensoringPolicy Overdue = new("counted up to the end of the run if overdue");
 
-    public static readonly Unfinished Failed = new("counted as failed");
+    public static readonly CensoringPolicy Failed = new("counted as failed");
 
-    private Unfinished(string text) => Text = text;
+    private CensoringPolicy(string text) => Text = text;
 
     /// <summary>The wording in reports, for instance <c>counted as failed</c>.</summary>
     public string Text { get; }

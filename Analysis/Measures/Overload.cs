@@ -53,7 +53,7 @@ internal readonly record struct WorkerTime(double Tick, double Data, double Work
 /// <param name="Transactions">All that clients submitted.</param>
 /// <param name="Lags">The largest sealing lag in each interval of <paramref name="Seconds"/>.</param>
 /// <param name="Steps">The periods of the load steps.</param>
-internal sealed record LoadCourse(
+internal sealed record LoadTimeline(
     double PeakRate, long Transactions, int Seconds, IReadOnlyList<int> Lags, IReadOnlyList<Outage> Steps)
 {
     /// <summary>The longest time at the peak rate.</summary>

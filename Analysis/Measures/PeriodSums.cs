@@ -79,18 +79,18 @@ internal sealed class PeriodSums
     /// <summary>A transaction time, which is a lower bound if transactions queue up; null if none was submitted.
     /// </summary>
     /// <param name="usual">The mean time of an undisturbed transaction.</param>
-    public Bounded? TransactionTime(ChangeMeasure measure, double usual)
+    public CensoredValue? TransactionTime(ChangeMeasure measure, double usual)
     {
         if (submitted == 0) return null;
         LatencySum reached = measure is ChangeMeasure.TransactionSeal ? sealedTransactions : finalTransactions;
         if (reached.Mean is not { } mean)
-            return new Bounded((double)waitedBins / submitted * PerformanceBin.Width.TotalSeconds, Bound.AtLeast);
+            return new CensoredValue((double)waitedBins / submitted * PerformanceBin.Width.TotalSeconds, CensoringKind.AtLeast);
 
         // The mean omits transactions that queue up or are lost. By chance, the counts differ by those in flight
         // at either end of the period: two Poisson numbers, of whose difference three standard deviations are allowed.
         double inFlight = submitted * usual / Length;
         double byChance = 3 * Math.Sqrt(2 * Math.Max(1, inFlight));
-        return new Bounded(mean, submitted - reached.Count > byChance ? Bound.AtLeast : Bound.None);
+        return new CensoredValue(mean, submitted - reached.Count > byChance ? CensoringKind.AtLeast : CensoringKind.None);
     }
 
     private static SimTime? LastTimedBefore(IReadOnlyList<PerformanceBin> bins, int index)

@@ -196,8 +196,8 @@ internal readonly record struct StartCounts(int Starts, int Exposed, int Manifes
 /// <param name="End">When the run ended.</param>
 /// <param name="Changes">The rule changes, in order.</param>
 /// <param name="Layers">Finality, execution and sealing.</param>
-internal sealed record UpgradeCourse(
-    SimTime End, IReadOnlyList<RuleChange> Changes, IReadOnlyList<LayerCourse> Layers);
+internal sealed record UpgradeTimeline(
+    SimTime End, IReadOnlyList<RuleChange> Changes, IReadOnlyList<StageTimeline> Layers);
 
 /// <summary>A change of the specified execution rules. Times are null for what did not happen.</summary>
 /// <param name="Image">The image whose rules apply from then on.</param>
@@ -211,4 +211,4 @@ internal sealed record RuleChange(
 /// <summary>The stalls and degraded periods of finalization, execution or sealing.</summary>
 /// <param name="Standstills">The stalls.</param>
 /// <param name="Outages">The degraded periods: stalled, or still catching up.</param>
-internal sealed record LayerCourse(string Name, IReadOnlyList<Outage> Standstills, IReadOnlyList<Outage> Outages);
+internal sealed record StageTimeline(string Name, IReadOnlyList<Outage> Standstills, IReadOnlyList<Outage> Outages);

@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Measures;
 /// <param name="Node">The index of the node that it concerns, or that reported it.</param>
 /// <param name="Value">The image, version, epoch, wave or enum value that the kind needs; otherwise 0.</param>
 /// <param name="Block">The height of the block concerned; otherwise 0.</param>
-internal readonly record struct TimelineEvent(SimTime At, LandmarkKind Kind, int Node, long Value, ulong Block);
+internal readonly record struct TimelineEvent(SimTime At, TimelineEventKind Kind, int Node, long Value, ulong Block);
 
 /// <summary>What a run's story, its Run tab and its picture need of its trace.</summary>
 /// <remarks>Every run records it, so that a report simulates nothing again. It stays packed until it is shown.
@@ -57,7 +57,7 @@ internal sealed class RecordedTimeline
         {
             at += bytes.Read7BitEncodedInt64();
             timeline.Events.Add(new TimelineEvent(
-                new SimTime(at), (LandmarkKind)bytes.ReadByte(), bytes.Read7BitEncodedInt(),
+                new SimTime(at), (TimelineEventKind)bytes.ReadByte(), bytes.Read7BitEncodedInt(),
                 bytes.Read7BitEncodedInt64(), unchecked((ulong)bytes.Read7BitEncodedInt64())));
         }
 

@@ -78,17 +78,17 @@ internal sealed record RunPeriods(
     /// <summary>Whether no length of the run would give the recovery an end: the network keeps fluctuating, or has
     /// reached a steady drift.</summary>
     public bool NeverSettles => Settling is Settling.Unsteady || (Settling is Settling.Settled
-        && Values.Any(value => value is { Name: RecoveryLength, Bound: not Bound.None }));
+        && Values.Any(value => value is { Name: RecoveryLength, Bound: not CensoringKind.None }));
 
     /// <summary>Whether a metric is one of those by period.</summary>
     public static bool Has(string metric) => metric is RecoveryLength || metric.Contains(Separator);
 
     /// <summary>A metric by period; null if the run lacks the period, or the metric's whole-run value.</summary>
-    public Bounded? Find(string metric, Measurement run)
+    public CensoredValue? Find(string metric, Measurement run)
     {
         if (run.Values.Count == 0 || run.Biased.Unmeasured.Contains(metric)) return null;
         string plain = metric.Split(Separator)[0];
-        Bounded? undisturbed = metric is RecoveryLength ? 0 : run.Find(plain);
+        CensoredValue? undisturbed = metric is RecoveryLength ? 0 : run.Find(plain);
         // Time compression removes a whole-run value, but leaves its periods without operator actions.
         if (undisturbed is null && !run.Biased.Unmeasured.Contains(plain)) return null;
         if (!IsDisturbed) return undisturbed;

@@ -11,14 +11,14 @@ namespace FlowSim.Analysis.Metrics;
 /// only significant shortfalls count. A user's leader rule may ignore the lottery, and is also tested against the
 /// weights themselves.
 /// </remarks>
-internal sealed class BlockShares(Cast cast, ObservedCommittee committee)
+internal sealed class BlockShares(CheckedNodes cast, ObservedCommittee committee)
 {
     public static readonly MetricDefinition Min = new("block-share-min", "share",
         "The smallest ratio of a node's share of finalized blocks to its share of weight, among honest consensus nodes "
         + "that never go offline, after the warm-up. To remove sampling noise, the views that flow-go's weighted draw "
         + "gives a node represent its weight, and only significant shortfalls count (binomial test, 1% per run). It is "
         + "1 without any. It is not measured in runs with under five views per node, which could miss one.",
-        Criterion.Absolute(Good.Higher, 0.1, MarginReasons.Chosen), Unfinished.Nothing, 2)
+        Criterion.Absolute(PreferredDirection.Higher, 0.1, MarginReasons.Chosen), CensoringPolicy.Nothing, 2)
     { Label = "lowest block share by weight", IsOccasional = true };
 
     private const double Alpha = 0.01;

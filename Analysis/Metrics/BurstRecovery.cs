@@ -36,10 +36,10 @@ internal sealed class BurstRecovery(Workload workload)
     }
 
     /// <summary>The longest recovery in seconds; null without a burst that has an end.</summary>
-    public Bounded? Longest(SimTime runEnd)
+    public CensoredValue? Longest(SimTime runEnd)
     {
         Reach(runEnd);
-        if (burstEnd is { } end && end != SimTime.Never) return new Bounded(LongestWith(end), Bound.AtLeast);
+        if (burstEnd is { } end && end != SimTime.Never) return new CensoredValue(LongestWith(end), CensoringKind.AtLeast);
         return longest;
     }
 

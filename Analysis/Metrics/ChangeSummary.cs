@@ -74,29 +74,29 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
     {
         // Early in a run, nothing may have completed yet.
         double? usual = phases.Before is null ? null : Sums(phases.Before).Mean(measure);
-        Bounded? before = usual is null ? null : Mean(measure, phases.Before, usual);
-        Bounded? during = Mean(measure, phases.During, usual), after = Mean(measure, phases.After, usual);
+        CensoredValue? before = usual is null ? null : Mean(measure, phases.Before, usual);
+        CensoredValue? during = Mean(measure, phases.During, usual), after = Mean(measure, phases.After, usual);
         if (during is not { } mean) return new PhaseValues(measure, before, null, null, after);
         double peak = Math.Max(mean.Value, sliding.Max(sums => sums.Mean(measure)) ?? 0);
-        Bound bound = Mean(measure, phases.During! with { Until = last }, usual)?.Bound ?? mean.Bound;
-        return new PhaseValues(measure, before, during, new Bounded(peak, bound), after);
+        CensoringKind bound = Mean(measure, phases.During! with { Until = last }, usual)?.Bound ?? mean.Bound;
+        return new PhaseValues(measure, before, during, new CensoredValue(peak, bound), after);
     }
 
     /// <summary>A period's mean. It is a lower bound if it lacks work that a stall or a backlog holds up.</summary>
-    private Bounded? Mean(ChangeMeasure measure, RunPeriod? period, double? usual)
+    private CensoredValue? Mean(ChangeMeasure measure, RunPeriod? period, double? usual)
     {
         if (period is null) return null;
         PeriodSums sums = Sums(period);
         bool isOfSealing = measure is ChangeMeasure.TransactionSeal or ChangeMeasure.SealingLag;
         SimTime? stalledSince = run.Halted?.Since ?? (isOfSealing ? run.UnsealedSince : null);
         double? completed = sums.Mean(measure);
-        Bounded? mean = completed;
+        CensoredValue? mean = completed;
         if (measure is ChangeMeasure.TransactionFinality or ChangeMeasure.TransactionSeal)
             mean = sums.TransactionTime(measure, usual ?? completed ?? 0) ?? mean;
 
         // A stall dates from the last progress, which may be just before the step that caused it.
         bool isStalled = stalledSince?.TotalSeconds < period.Until - Width;
-        return isStalled && mean is { } known ? known with { Bound = Bound.AtLeast } : mean;
+        return isStalled && mean is { } known ? known with { Bound = CensoringKind.AtLeast } : mean;
     }
 
     /// <summary>The curves that the chart draws. The times of transactions replace those of blocks.</summary>

@@ -16,12 +16,12 @@ internal sealed class CollectionWatch(int clusters, ulong life)
         "Longest period of a minute or more in which transactions waited, also for an access node, and their cluster "
         + "finalized no collection, or no block included one; 0 without such a period. Outages of finalization are "
         + "left out, so a 0 is censored if finalization ends halted.",
-        Absolute(Good.Lower, 10, MarginReasons.TenViews), Unfinished.UpToTheEnd, 0)
+        Absolute(PreferredDirection.Lower, 10, MarginReasons.TenViews), CensoringPolicy.UpToTheEnd, 0)
     { IsOccasional = true, IsTrouble = true, Label = "longest collection outage" };
 
     public static readonly MetricDefinition Start = new("collection-outage-start", "s",
         "When the first collection outage began. Not measured without one.",
-        Absolute(Good.Neither, 10, MarginReasons.TenViews), Unfinished.UpToTheEnd, 0)
+        Absolute(PreferredDirection.Neither, 10, MarginReasons.TenViews), CensoringPolicy.UpToTheEnd, 0)
     { IsOccasional = true, Label = "start of collection outage" };
 
     /// <summary>A healthy cluster collects a transaction well within this time.</summary>
@@ -64,24 +64,24 @@ internal sealed class CollectionWatch(int clusters, ulong life)
         bool refersToLater = guarantee.ReferenceHeight > reference;
         if (guarantee.ClusterHeight <= own && !refersToLater) return;
         newest[guarantee.Cluster] = (guarantee.ClusterHeight, refersToLater ? guarantee.ReferenceHeight : reference);
-        Close(ClusterPlan.PlaceOf(guarantee.Collection.Transactions[0].Id, clusters), at, Bound.None);
+        Close(ClusterPlan.PlaceOf(guarantee.Collection.Transactions[0].Id, clusters), at, CensoringKind.None);
         Wait(clusters, at);
     }
 
     /// <summary>Handles a newly finalized block of the main chain.</summary>
     public void Finalized(Height height, bool hasGuarantees, SimTime at)
     {
-        if (IsUnfinalized(at)) CloseAll(at, Bound.None);
-        if (hasGuarantees || at - finalizedAt >= Patience) Close(clusters, finalizedAt, Bound.None);
+        if (IsUnfinalized(at)) CloseAll(at, CensoringKind.None);
+        if (hasGuarantees || at - finalizedAt >= Patience) Close(clusters, finalizedAt, CensoringKind.None);
         (finalized, finalizedAt) = (height, at);
     }
 
     public void Report(MetricSheet sheet, SimTime end)
     {
-        CloseAll(end, Bound.AtLeast);
+        CloseAll(end, CensoringKind.AtLeast);
         List<Stall> outages = stalls.FindAll(stall => stall.Length >= EndedOutages.Shortest);
-        sheet.Put(Longest, new Bounded(outages.Select(stall => stall.Length.TotalSeconds).DefaultIfEmpty().Max(),
-            outages.Exists(stall => stall.IsOpen) ? Bound.AtLeast : Bound.None));
+        sheet.Put(Longest, new CensoredValue(outages.Select(stall => stall.Length.TotalSeconds).DefaultIfEmpty().Max(),
+            outages.Exists(stall => stall.IsOpen) ? CensoringKind.AtLeast : CensoringKind.None));
         sheet.Put(Start, outages.Min(stall => stall.From)?.TotalSeconds);
     }
 
@@ -94,18 +94,18 @@ internal sealed class CollectionWatch(int clusters, ulong life)
 
     private bool IsUnfinalized(SimTime at) => at - finalizedAt >= EndedOutages.Shortest;
 
-    private void CloseAll(SimTime at, Bound bound)
+    private void CloseAll(SimTime at, CensoringKind bound)
     {
         for (int cluster = 0; cluster < clusters; cluster++) Close(cluster, at, bound);
         Close(clusters, finalizedAt, bound);
     }
 
-    private void Close(int cluster, SimTime at, Bound bound)
+    private void Close(int cluster, SimTime at, CensoringKind bound)
     {
         SimTime until = IsUnfinalized(at) ? finalizedAt : at;
         if (waiting[cluster] is ({ } since, var later) && since + Patience <= until
             && (until < since + EndedOutages.Shortest || later + Patience <= until))
-            stalls.Add(new Stall(StalledStage.Collection, since, until - since, IsOpen: bound is not Bound.None));
+            stalls.Add(new Stall(StalledStage.Collection, since, until - since, IsOpen: bound is not CensoringKind.None));
         waiting[cluster] = default;
     }
 }

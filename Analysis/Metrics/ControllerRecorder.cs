@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Metrics;
 /// </summary>
 internal sealed class ControllerRecorder
 {
-    private readonly Cast cast;
+    private readonly CheckedNodes cast;
     private readonly ViewWindow window;
     private readonly CruiseControlConfig[] configs;
     private readonly NodeSettings nodes;
@@ -20,7 +20,7 @@ internal sealed class ControllerRecorder
     private int offline;
     private ulong newest;
 
-    public ControllerRecorder(Cast cast, ObservedCommittee committee, ViewWindow window)
+    public ControllerRecorder(CheckedNodes cast, ObservedCommittee committee, ViewWindow window)
     {
         (this.cast, this.window, newest) = (cast, window, committee.FirstView);
         configs = new CruiseControlConfig[committee.Population];

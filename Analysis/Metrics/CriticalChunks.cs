@@ -17,17 +17,17 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
     public static readonly MetricDefinition Count = new("critical-chunks", "chunks",
         "Chunks that would halt sealing if the release changed them: those that never get their approvals when the "
         + "seed is simulated again with every chunk changed. Not measured where the halt risk needs direct runs.",
-        Criterion.Absolute(Good.Lower, 0.5, MarginReasons.Chosen), Unfinished.Nothing, 1)
+        Criterion.Absolute(PreferredDirection.Lower, 0.5, MarginReasons.Chosen), CensoringPolicy.Nothing, 1)
     { IsOccasional = true, Label = "critical chunks" };
 
     public static readonly MetricDefinition Transition = new("transition-chunks", "chunks",
         "Chunks that are finalized but unsealed at some time while execution and verification nodes leave the old "
-        + "image, plus those of 30 s for an unobserved backlog.", Criterion.HowOften, Unfinished.Nothing, 1)
+        + "image, plus those of 30 s for an unobserved backlog.", Criterion.HowOften, CensoringPolicy.Nothing, 1)
     { IsOccasional = true, Label = "transition chunks" };
 
     public static readonly MetricDefinition PlannedDowntime = new("planned-downtime", "s",
         "`sealing-lost` if the release changes no chunk.",
-        Criterion.Absolute(Good.Lower, 10, MarginReasons.TenViews), Unfinished.Nothing, 1)
+        Criterion.Absolute(PreferredDirection.Lower, 10, MarginReasons.TenViews), CensoringPolicy.Nothing, 1)
     { IsOccasional = true, Label = "planned downtime" };
 
     public static readonly Requirement Asked =
@@ -105,7 +105,7 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
 
     private sealed class Stalls : IProbe
     {
-        private readonly Layer sealing = new();
+        private readonly StageProgress sealing = new();
         private bool isRepaired;
 
         public bool HasFault { get; private set; }

@@ -13,7 +13,7 @@ internal sealed class FateObserver : IMeter
         "Longest time that a [node which the scenario singles out](../read-results.md#fates-of-nodes) took from its "
         + "return, or its snapshot, to within five blocks of the finalized height. An execution node must have "
         + "executed those blocks. It is a lower bound if such a node diverged, or had yet to catch up.",
-        Criterion.Relative(Good.Lower, 0.1, MarginReasons.Chosen), Unfinished.Overdue, 1)
+        Criterion.Relative(PreferredDirection.Lower, 0.1, MarginReasons.Chosen), CensoringPolicy.Overdue, 1)
     { IsOccasional = true, Label = "time to catch up" };
 
     public static readonly MeterKind Kind = new([CatchUpTime], (spec, _) => new FateObserver(spec))
@@ -27,7 +27,7 @@ internal sealed class FateObserver : IMeter
     private readonly Queue<(SimTime At, int Node, FateKind Kind)> planned;
     private readonly Queue<(SimTime At, int Node)> resumptions;
     private readonly Watch[] nodes;
-    private CourseRecorder course = null!;
+    private TimelineRecorder course = null!;
     private DivergenceObserver? divergence;
     private long highest;
 
@@ -39,7 +39,7 @@ internal sealed class FateObserver : IMeter
     }
 
     /// <summary>Connects the run's other meters.</summary>
-    public void Use(CourseRecorder recorder, DivergenceObserver? cases) => (course, divergence) = (recorder, cases);
+    public void Use(TimelineRecorder recorder, DivergenceObserver? cases) => (course, divergence) = (recorder, cases);
 
     public void On(in TraceEvent entry)
     {
@@ -72,7 +72,7 @@ internal sealed class FateObserver : IMeter
         // A node that a fault holds offline is not due, and so hides no longer time.
         bool isOpen = returns.Any(own => own.Fate.CatchUp is null
             && (own.Fate.BackAt is not null || !selection.IsHeldOffline(own.Node, end)));
-        sheet.Put(CatchUpTime, new Bounded(longest.TotalSeconds, isOpen ? Bound.AtLeast : Bound.None));
+        sheet.Put(CatchUpTime, new CensoredValue(longest.TotalSeconds, isOpen ? CensoringKind.AtLeast : CensoringKind.None));
     }
 
     /// <summary>The fates of a finished run, by node.</summary>
@@ -100,7 +100,7 @@ internal sealed class FateObserver : IMeter
         while (planned.TryPeek(out var due) && due.At <= now)
         {
             (Watch own, bool isCut) = (nodes[planned.Dequeue().Node], due.Kind is FateKind.CutOff);
-            if (isCut && (!own.IsUp || highest - own.Height < CourseRecorder.Far)) continue;
+            if (isCut && (!own.IsUp || highest - own.Height < TimelineRecorder.Far)) continue;
 
             // A node that restarts while it is cut off is back only when the cut ends.
             if (isCut && own.Open is { } open && !(open.BackAt is { } back && selection.IsCutOff(due.Node, back)))
@@ -175,7 +175,7 @@ internal sealed class FateObserver : IMeter
         NodeFate fate = new(spec.Nodes[node].Name, spec.Nodes[node].Role, episode.Kind, FateEnding.CaughtUp)
         {
             BackAt = episode.BackAt,
-            SwitchedAt = episode.Kind is FateKind.Joining ? course.FindFirst(LandmarkKind.Member, node) : null,
+            SwitchedAt = episode.Kind is FateKind.Joining ? course.FindFirst(TimelineEventKind.Member, node) : null,
             IsRandom = episode.IsRandom,
         };
 
@@ -189,19 +189,19 @@ internal sealed class FateObserver : IMeter
         }
 
         if (episode.CaughtUpAt is { } at) return fate with { EndedAt = at };
-        if (course.FindFirst(LandmarkKind.NoLongerMember, node) is { } left
+        if (course.FindFirst(TimelineEventKind.NoLongerMember, node) is { } left
             && (episode.From >= left || episode.BackAt is not null)) return null;
         if (!own.IsUp || selection.IsHeldOffline(node, end)) return fate with { Ending = FateEnding.Offline };
         if (own.AwaitsOperator || own.AwaitsSnapshot) return fate with { Ending = FateEnding.Pending };
         if (episode.BackAt is null) return null;
-        bool isBehind = episode.WasBehind || highest - own.Height > CourseRecorder.Close;
+        bool isBehind = episode.WasBehind || highest - own.Height > TimelineRecorder.Close;
         return fate with { Ending = isBehind ? FateEnding.Behind : FateEnding.Idle };
     }
 
     private NodeFate? Departure(int node)
     {
         NodeSpec own = spec.Nodes[node];
-        SimTime? left = course.FindFirst(LandmarkKind.NoLongerMember, node);
+        SimTime? left = course.FindFirst(TimelineEventKind.NoLongerMember, node);
         if (own.TwinOf is not null || (left is null && own.LastEpoch is int.MaxValue)) return null;
         FateKind kind = left is { } at && !course.HasSwitchover(at) ? FateKind.Ejected : FateKind.Leaving;
         return new NodeFate(own.Name, own.Role, kind, left is null ? FateEnding.Pending : FateEnding.Left)
@@ -266,7 +266,7 @@ internal sealed class FateObserver : IMeter
         public void Progress(long highest, SimTime at, bool hasWorked)
         {
             if (Open is not { BackAt: { } back } open) return;
-            bool isBehind = highest - Height > CourseRecorder.Close;
+            bool isBehind = highest - Height > TimelineRecorder.Close;
             open.HasWorked |= hasWorked;
             open.WasBehind |= isBehind;
             if (isBehind || !open.HasWorked) return;

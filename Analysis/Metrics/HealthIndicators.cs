@@ -29,14 +29,14 @@ internal static class HealthIndicators
 
     /// <summary>Whether a run began in fallback mode and never left it. Only entering that mode is a symptom.</summary>
     internal static bool StaysInFallback(Measurement run) => run.Health is { Fallback: null }
-        && run.Find(EpochMetrics.FallbackTime.Name) is { Value: > 0, Bound: Bound.AtLeast };
+        && run.Find(EpochMetrics.FallbackTime.Name) is { Value: > 0, Bound: CensoringKind.AtLeast };
 
     /// <summary>The time in fallback mode that a run entered. Only disruptions tell it from a run's initial mode.
     /// </summary>
-    private static Bounded? FallbackOf(Measurement run)
+    private static CensoredValue? FallbackOf(Measurement run)
     {
         Disruption[] periods = [.. (run.Disruptions ?? []).Where(one => one.Of is StalledStage.Epochs)];
-        return periods.Length == 0 ? null : new Bounded(periods.Sum(one => one.Held.TotalSeconds),
-            periods.Any(one => one.During.Until is null) ? Bound.AtLeast : Bound.None);
+        return periods.Length == 0 ? null : new CensoredValue(periods.Sum(one => one.Held.TotalSeconds),
+            periods.Any(one => one.During.Until is null) ? CensoringKind.AtLeast : CensoringKind.None);
     }
 }

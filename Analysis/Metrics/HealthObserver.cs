@@ -12,7 +12,7 @@ internal sealed class HealthObserver : IMeter
     /// <summary>Its value is added with the plan, which knows the real time. Run records do not store it.</summary>
     public static readonly MetricDefinition Symptoms = new("symptoms", "kinds",
         "How many kinds of [symptom](../read-results.md#symptoms) the run has, at any time and in real durations.",
-        Criterion.NoneIsBest, Unfinished.Nothing, 2)
+        Criterion.NoneIsBest, CensoringPolicy.Nothing, 2)
     { IsOccasional = true, Label = "symptoms" };
 
     public static readonly MeterKind Kind = new([Symptoms], (spec, _) => new HealthObserver(spec))
@@ -56,7 +56,7 @@ internal sealed class HealthObserver : IMeter
     public OverloadWatch? Backlogs { get; }
 
     /// <summary>Connects the run's other meters.</summary>
-    public void Use(ConsensusObserver consensus, PipelineObserver? transactions, CourseRecorder recorder)
+    public void Use(ConsensusObserver consensus, PipelineObserver? transactions, TimelineRecorder recorder)
     {
         lags.Use(recorder);
         schedule = consensus.Schedule;

@@ -29,10 +29,10 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
     private readonly LinkFault[] linkFaults = spec.LinkFaults.Joined();
     private readonly Queue<Gaps> samples = new();
 
-    private CourseRecorder recorder = null!;
+    private TimelineRecorder recorder = null!;
     private SimTime due;
 
-    public void Use(CourseRecorder heights) => recorder = heights;
+    public void Use(TimelineRecorder heights) => recorder = heights;
 
     /// <summary>Handles a newly finalized height.</summary>
     public void Sample(SimTime at)

@@ -13,7 +13,7 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
         "Time from the end of a [burst](../load.md#metrics) until blocks are finalized, the sealing lag is normal "
         + "and every cluster's collections take all waiting transactions. "
         + "With several bursts, it is the longest. Needs `workload.steps`.",
-        Criterion.Absolute(Good.Lower, 10, MarginReasons.TenViews), Unfinished.UpToTheEnd, 0)
+        Criterion.Absolute(PreferredDirection.Lower, 10, MarginReasons.TenViews), CensoringPolicy.UpToTheEnd, 0)
     { IsOccasional = true, Headline = "load recovery time" };
 
     public static readonly MeterKind Kind = new([RecoveryTime], (spec, _) => new LoadObserver(spec, spec.Pipeline!))
@@ -68,23 +68,23 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
 
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)
     {
-        Bounded? recovered = recovery.Longest(end);
+        CensoredValue? recovered = recovery.Longest(end);
         sheet.Put(RecoveryTime, recovered);
         // The lag of a backlog can peak long after its burst.
-        if (recovered?.Bound is not Bound.None && IsLagging && lag + NormalLag >= lags.Max())
+        if (recovered?.Bound is not CensoringKind.None && IsLagging && lag + NormalLag >= lags.Max())
             sheet.Grows([PipelineMetrics.SealingLagMax]);
     }
 
-    public bool EndsWithBacklog(SimTime end) => recovery.Longest(end)?.Bound is Bound.AtLeast;
+    public bool EndsWithBacklog(SimTime end) => recovery.Longest(end)?.Bound is CensoringKind.AtLeast;
 
-    public LoadCourse Course(SimTime end, long transactions)
+    public LoadTimeline Course(SimTime end, long transactions)
     {
         Workload load = pipeline.Workload;
         long peak = load.Periods().Where(IsReached).Select(one => one.CallsPerThousandSeconds).DefaultIfEmpty().Max();
         Outage[] steps = [.. load.Steps.Where(IsReached).Select(InRun)];
         IReadOnlyList<Outage> peaks = Outage.Union(
             load.Periods().Where(one => IsReached(one) && one.CallsPerThousandSeconds == peak).Select(InRun));
-        return new LoadCourse(peak / 1e3, transactions, secondsPerPoint, lags, steps)
+        return new LoadTimeline(peak / 1e3, transactions, secondsPerPoint, lags, steps)
         {
             PeakSeconds = peaks.Select(one => (one.Until!.Value - one.From).TotalSeconds).DefaultIfEmpty().Max(),
         };

@@ -124,7 +124,7 @@ internal sealed class OfflineNodes(RunSpec spec)
         const ulong Median = 1UL << 63;
         if (spec.Nodes[node].Role is not Role.Execution) return false;
         return spec.CompressionOf(StateReload.NewDisk) > 1 && spec.LongestLoad(Median, StateReload.RollBack)
-            > SimDuration.Max(Divergence.Layer.Tolerance, Loading(Median));
+            > SimDuration.Max(Divergence.StageProgress.Tolerance, Loading(Median));
     }
 
     private record struct Status(

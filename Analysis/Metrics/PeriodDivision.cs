@@ -80,7 +80,7 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
         double seconds = (settled?.Seconds ?? end.TotalSeconds) - lastEnd.TotalSeconds;
         // A schedule that drifts has settled, but must not pass for one that recovered quickly.
         bool isOver = settling is Settling.Settled && settled is { Drifts: false };
-        return [new(RunPeriods.RecoveryLength, seconds, isOver ? Bound.None : Bound.AtLeast)];
+        return [new(RunPeriods.RecoveryLength, seconds, isOver ? CensoringKind.None : CensoringKind.AtLeast)];
     }
 
     private IEnumerable<MetricValue> Latencies(SimTime? after)
@@ -104,11 +104,11 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
     }
 
     /// <summary>A halted chain has no blocks to time, and an unfinished rollout has restarts to come.</summary>
-    private Bound BoundOf(Period period, Bounded value)
+    private CensoringKind BoundOf(Period period, CensoredValue value)
     {
-        if (period is Period.During && lastEnd == SimTime.Never) return Bound.AtLeast;
+        if (period is Period.During && lastEnd == SimTime.Never) return CensoringKind.AtLeast;
         if (run.Halted is not { Since: var since } || period is Period.Before) return value.Bound;
-        return period is Period.During && lastEnd < since ? value.Bound : Bound.AtLeast;
+        return period is Period.During && lastEnd < since ? value.Bound : CensoringKind.AtLeast;
     }
 
     private SimTime NeededEnd()

@@ -11,7 +11,7 @@ internal sealed record PeriodMetric(MetricDefinition Latency, LatencyKind Kind, 
     public MetricDefinition Metric { get; } = PeriodMetrics.Restrict(Latency, Period);
 
     /// <remarks>Waits are counted to the millisecond, so further digits would only lengthen the records.</remarks>
-    public MetricValue ValueOf(Bounded seconds) =>
+    public MetricValue ValueOf(CensoredValue seconds) =>
         new(Metric.Name, Math.Round(seconds.Value * 1e4) / 1e4, seconds.Bound);
 }
 
@@ -25,7 +25,7 @@ internal static class PeriodMetrics
         "Time from the end of the last [disturbance](../statistics.md#periods) until the backlog has cleared, the "
         + "controllers agree, and the schedule has recovered. It is 0 without a disturbance, and censored if the run "
         + "drifts or does not settle.",
-        Recovery.Time.Criterion, Unfinished.UpToTheEnd, 0)
+        Recovery.Time.Criterion, CensoringPolicy.UpToTheEnd, 0)
     { IsOccasional = true, Label = "length of the recovery" };
 
     public static readonly IReadOnlyList<PeriodMetric> Quantiles =

@@ -19,7 +19,7 @@ internal sealed class RecoveryObserver(RunSpec spec) : IMeter
     /// <summary>When operators found a cause that does not end with a fault, or sporked.</summary>
     private readonly List<SimTime> lasting = [];
 
-    private readonly Layer sealing = new();
+    private readonly StageProgress sealing = new();
 
     /// <summary>The times at which an operators' diagnosis found the network down.</summary>
     private readonly List<SimTime> diagnoses = [];
@@ -78,7 +78,7 @@ internal sealed class RecoveryObserver(RunSpec spec) : IMeter
         IEnumerable<Window> faults = spec.LinkFaults.Where(fault => fault.MayLose).Select(fault => fault.During)
             .Concat(spec.NodeFaults.Where(fault => fault.Effect.KeepsAway).Select(fault => fault.During));
         return !lasting.Exists(at => stall.From < at && at < stall.Until) && faults.Any(fault =>
-            fault.From <= stall.From + Layer.Tolerance && stall.From < fault.Until && fault.Until <= stall.Until
+            fault.From <= stall.From + StageProgress.Tolerance && stall.From < fault.Until && fault.Until <= stall.Until
             && !steps.Exists(step => fault.Until <= step && step < stall.Until));
     }
 
@@ -87,5 +87,5 @@ internal sealed class RecoveryObserver(RunSpec spec) : IMeter
     /// or that a runbook step caused, needed no recovery.
     /// </summary>
     private bool NeededSteps(Outage stall) => steps.Exists(step => !(stall.Until <= step) && (stall.From + alert < step
-        || diagnoses.Exists(found => stall.From + Layer.Tolerance < found && found <= step)));
+        || diagnoses.Exists(found => stall.From + StageProgress.Tolerance < found && found <= step)));
 }

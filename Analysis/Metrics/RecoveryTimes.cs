@@ -66,8 +66,8 @@ internal sealed class RecoveryTimes(ObservedCommittee committee)
         // A run that ends on schedule, but too soon to confirm that, has not failed to recover.
         if (isRecovered || byStart[last].Schedule.OffScheduleUntil(end) >= end.TotalSeconds)
             sheet.Put(Recovery.Unrecovered, isRecovered ? 0 : 1);
-        else sheet.Put(Recovery.Unrecovered, new Bounded(0, Bound.AtLeast));
-        sheet.Put(Recovery.Time, new Bounded(Seconds(worst, all, end), isRecovered ? Bound.None : Bound.AtLeast));
+        else sheet.Put(Recovery.Unrecovered, new CensoredValue(0, CensoringKind.AtLeast));
+        sheet.Put(Recovery.Time, new CensoredValue(Seconds(worst, all, end), isRecovered ? CensoringKind.None : CensoringKind.AtLeast));
     }
 
     /// <summary>The length of one recovery. It ends early if a temporary disturbance takes over.</summary>

@@ -54,7 +54,7 @@ public sealed class RunObserver : IProbe, IHasStageProbes
 
     internal ulong HighestView => consensus.HighestView;
 
-    /// <inheritdoc cref="Cast.ToleratesFaults"/>
+    /// <inheritdoc cref="CheckedNodes.ToleratesFaults"/>
     internal bool ToleratesFaults => consensus.ToleratesFaults;
 
     /// <summary>Ends the additional simulations that <see cref="Measure"/> may need.</summary>

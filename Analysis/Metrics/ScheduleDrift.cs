@@ -16,7 +16,7 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
 {
     public static readonly MetricDefinition OffSchedule = new("off-schedule", "share",
         "1 if `schedule-drift` is not 0, and 0 if it is. It is unmeasured or censored whenever that is.",
-        NoneIsBest, Unfinished.UpToTheEnd, 2)
+        NoneIsBest, CensoringPolicy.UpToTheEnd, 2)
     { IsOccasional = true, Label = "share of runs off schedule" };
 
     public static readonly MetricDefinition Drift = new("schedule-drift", "share",
@@ -29,7 +29,7 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
         + "It is not measured if the profile disables cruise control and the run does not enable it. Without a drift, "
         + "it is not measured if the run is "
         + "[too short to judge](../read-results.md#schedule-drift), and never an exact 0 if finalization ends halted.",
-        Absolute(Good.Zero, 0.01, MarginReasons.OnePercent), Unfinished.UpToTheEnd, 3)
+        Absolute(PreferredDirection.Zero, 0.01, MarginReasons.OnePercent), CensoringPolicy.UpToTheEnd, 3)
     { IsOccasional = true, Label = "schedule drift" };
 
     /// <summary>Both are kept, as only the run's end shows whether disturbances are its normal state.</summary>
@@ -88,7 +88,7 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
 
     /// <summary>Whether a run shows either a drift, or that it has none.</summary>
     public static bool IsKnown(Measurement run) =>
-        run.Find(OffSchedule.Name) is { Value: > 0 } or { Bound: Bound.None };
+        run.Find(OffSchedule.Name) is { Value: > 0 } or { Bound: CensoringKind.None };
 
     /// <summary>Whether a run has a schedule, and its record has these metrics.</summary>
     public static bool IsStored(Measurement run) => run.Saturation is not null || run[OffSchedule.Name] is not null;

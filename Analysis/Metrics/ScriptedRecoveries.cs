@@ -9,7 +9,7 @@ internal sealed class ScriptedRecoveries(SimDuration alert) : IMeter
 {
     public static readonly MetricDefinition Count = new("scripted-recoveries", "outages",
         "Sealing stalls that raised an alert, and in which a step listed under `recovery` repaired a node.",
-        Criterion.NoneIsBest, Unfinished.Nothing, 2)
+        Criterion.NoneIsBest, CensoringPolicy.Nothing, 2)
     { IsOccasional = true, Label = "scripted recoveries" };
 
     public static readonly MeterKind Kind =
@@ -19,7 +19,7 @@ internal sealed class ScriptedRecoveries(SimDuration alert) : IMeter
             Frequent = [typeof(Notice.Finalized)],
         };
 
-    private readonly Layer sealing = new();
+    private readonly StageProgress sealing = new();
     private readonly List<SimTime> repairs = [];
 
     public void On(in TraceEvent entry)

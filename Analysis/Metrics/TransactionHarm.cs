@@ -9,7 +9,7 @@ internal sealed class TransactionHarm(TransactionAccount account)
     public static readonly MetricDefinition Slow = new("tx-slow", "transactions",
         "Transactions that took over 30 s to seal, over the whole run and also in a planned pause. Unlike a quantile, "
         + "it grows with the length of a harm, and no healthy time dilutes it. It leaves out refused and lost ones.",
-        Criterion.Absolute(Good.Lower, 10, MarginReasons.Chosen), Unfinished.UpToTheEnd, 0)
+        Criterion.Absolute(PreferredDirection.Lower, 10, MarginReasons.Chosen), CensoringPolicy.UpToTheEnd, 0)
     { IsOccasional = true, Label = "slow transactions", Needs = Requirement.Transactions };
 
     private readonly TimedShares harmed = new(), refused = new(), failed = new(), unfinished = new();
@@ -67,7 +67,7 @@ internal sealed class TransactionHarm(TransactionAccount account)
     /// <summary>The share of all transactions that were refused; null without any.</summary>
     public double? RefusedShare(SimTime end) => refused.ShareIn(new SecondRange(0, SecondRange.SecondOf(end) + 1));
 
-    public Bounded CountSlow() => new(slow, overdue > 0 ? Bound.AtLeast : Bound.None);
+    public CensoredValue CountSlow() => new(slow, overdue > 0 ? CensoringKind.AtLeast : CensoringKind.None);
 
     public LongestWaits? FindLongest() => longest == SimDuration.Zero ? null : new(longest.TotalSeconds, overdue);
 

@@ -42,9 +42,9 @@ internal sealed class WaitWindows
     /// <summary>The highest quantile of any window, in seconds; null if no wait began in them.</summary>
     /// <remarks>A window has a higher quantile than a value only if too many of its waits exceed that. So the search
     /// moves to the window with the most such waits, and needs the distributions of only a few.</remarks>
-    public Bounded? FindHighest(double level, SecondRange[] windows)
+    public CensoredValue? FindHighest(double level, SecondRange[] windows)
     {
-        Bounded? highest = null;
+        CensoredValue? highest = null;
         while (ShareBeyond(highest?.Value ?? 0).FindHighest(windows) is var (window, share) && share > 1 - level)
         {
             if (Distribution(window).Quantile(level) is not { } value || value.Value <= highest?.Value) break;
@@ -53,7 +53,7 @@ internal sealed class WaitWindows
 
         if (highest is not { } found || !hasOpen) return highest;
         bool mayRise = ShareBeyond(found.Value, includesOpen: true).FindHighest(windows)?.Share > 1 - level + 1e-9;
-        return mayRise ? found with { Bound = Bound.AtLeast } : found;
+        return mayRise ? found with { Bound = CensoringKind.AtLeast } : found;
     }
 
     /// <summary>The waits that are longer than some seconds, as a part of all.</summary>

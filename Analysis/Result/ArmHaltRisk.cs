@@ -33,7 +33,7 @@ public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
     /// <summary>The sets with more critical chunks in most runs, by paired sign tests at a family-wise 5%.</summary>
     public IReadOnlyList<string> SaferThan { get; init; } = [];
 
-    internal SetOfRuns Runs { get; private init; } = new(Set, []);
+    internal SetSample Runs { get; private init; } = new(Set, []);
 
     /// <summary>Whether the arm's value of a metric comes from critical chunks.</summary>
     internal bool Estimates(string metric) =>
@@ -42,22 +42,22 @@ public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
     /// <summary>The estimates at any share; only for an arm without <see cref="DirectBecause"/>.</summary>
     internal ShareRisk At(double share)
     {
-        SetOfRuns runs = HaltEstimator.At(Runs, share);
+        SetSample runs = HaltEstimator.At(Runs, share);
         return new ShareRisk(share, Mean(WindowMetrics.HaltRisk)!, Mean(WindowMetrics.Downtime));
 
         IntervalEstimate? Mean(MetricDefinition metric) =>
-            IntervalEstimate.Of(SetFigure.Of(runs, metric).Estimate, metric);
+            IntervalEstimate.Of(SetEstimate.Of(runs, metric).Estimate, metric);
     }
 
     /// <summary>This base case and the set's conditions, weighted; null unless all have an estimate.</summary>
-    internal ArmHaltRisk? Weighted(SetOfRuns set)
+    internal ArmHaltRisk? Weighted(SetSample set)
     {
         RiskBasis.Weighted[] seeds = [.. set.Runs.Select(HaltEstimator.WeightedOf).OfType<RiskBasis.Weighted>()];
         if (seeds.Length < set.Runs.Count) return null;
         ArmHaltRisk arm = this with
         {
             Condition = ByChance,
-            Runs = new SetOfRuns(Set, [.. Runs.Runs.Zip(seeds, (run, seed) => run with { Risk = seed })]),
+            Runs = new SetSample(Set, [.. Runs.Runs.Zip(seeds, (run, seed) => run with { Risk = seed })]),
             CriticalChunks = seeds.Average(seed => seed.Terms.Sum(term => term.Chance * term.Run.Critical)),
             MostCriticalChunks = HaltEstimator.Cap([.. seeds.SelectMany(seed => seed.Terms, (_, term) => term.Run)]),
             SaferThan = [],
@@ -65,7 +65,7 @@ public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
         return arm with { AsWritten = arm.At(AsWritten!.Share), ByShare = [.. HaltRiskResult.Shares.Select(arm.At)] };
     }
 
-    internal static ArmHaltRisk Of(SetOfRuns set, JudgedThere there)
+    internal static ArmHaltRisk Of(SetSample set, VariantComparison there)
     {
         int halted = set.Runs.Count(run => run[WindowMetrics.Halted.Name] > 0);
         ArmHaltRisk arm = new(set.Name, there.Name,
@@ -73,8 +73,8 @@ public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
         if (set.Runs.FirstOrDefault(run => run.Risk is not RiskBasis.Counted) is { } direct)
             return arm with { DirectBecause = (direct.Risk as RiskBasis.Direct)?.Reason ?? "forks" };
         RiskBasis.Counted[] runs = [.. set.Runs.Select(run => (RiskBasis.Counted)run.Risk!)];
-        SetOfRuns[] all = there.Judged.Groups;
-        arm = arm with { Runs = new SetOfRuns(set.Name, ScopedRuns.Of(set.Runs, null).Single().Runs) };
+        SetSample[] all = there.Judged.Groups;
+        arm = arm with { Runs = new SetSample(set.Name, ScopedRuns.Of(set.Runs, null).Single().Runs) };
         return arm with
         {
             CriticalChunks = runs.Average(run => run.Critical),
@@ -85,13 +85,13 @@ public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
             SaferThan = [.. all.Where(IsRiskier).Select(other => other.Name)],
         };
 
-        bool IsRiskier(SetOfRuns other)
+        bool IsRiskier(SetSample other)
         {
             IReadOnlyList<Pair> pairs = set.Pairs(other, Metrics.CriticalChunks.Count.Name);
             int fewer = pairs.Count(pair => pair.This.Value < pair.Other.Value);
             // The sign test's e-value must pass Bonferroni's threshold for all pairs of arms.
             return 2 * fewer > pairs.Count
-                && SequentialTest.OfSigns(pairs.Count, fewer) * Judgement.Alpha >= all.Length * (all.Length - 1) / 2.0;
+                && SequentialTest.OfSigns(pairs.Count, fewer) * EquivalenceTest.Alpha >= all.Length * (all.Length - 1) / 2.0;
         }
     }
 }

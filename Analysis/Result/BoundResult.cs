@@ -43,7 +43,7 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
     /// <summary>The worst run's value or the statistic, whichever was judged; null if there is none.</summary>
     public double? Value => Judged?.Value;
 
-    public Bound Censoring => Judged?.Bound ?? Statistics.Bound.None;
+    public CensoringKind Censoring => Judged?.Bound ?? Statistics.CensoringKind.None;
 
     /// <summary>The number of runs or pairs.</summary>
     public int Runs => Check.Runs.Count;
@@ -59,24 +59,24 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
     /// <summary>Whether each run must meet the bound, so that the worst one decides.</summary>
     internal bool IsOfEveryRun => Than is null && (Key is BoundKey.Expect || Check.Bound.ForbidsSymptoms);
 
-    private Bounded? Judged
+    private CensoredValue? Judged
     {
         get
         {
             if (Check.IsCancelled) return null;
-            if (!IsOfEveryRun) return Check.Estimate is { } one ? new Bounded(one.Value, one.Bound) : (Bounded?)null;
+            if (!IsOfEveryRun) return Check.Estimate is { } one ? new CensoredValue(one.Value, one.Bound) : (CensoredValue?)null;
             // An unknown run may be the worst.
             return Verdict is BoundVerdict.Unknown && Check.Bound.Limit.IsMet(Check.Worst) ? null : Check.Worst;
         }
     }
 
     /// <summary>The verdicts on a study's limits, for a result that has no scenario file.</summary>
-    internal static IEnumerable<BoundResult> OfLimits(JudgedStudy judged) =>
+    internal static IEnumerable<BoundResult> OfLimits(StudyComparison judged) =>
         from entry in (judged.Shortlist?.Limits ?? []).Index()
         from there in judged.Worlds
         from set in there.Judged.Study.Sets
         where entry.Item.Judges(set, there.Name)
-        let check = BoundJudge.OfLimits.Judge(entry.Item, set, new RunsThere(there.Name, there.Judged.Runs))
+        let check = BoundJudge.OfLimits.Judge(entry.Item, set, new VariantRuns(there.Name, there.Judged.Runs))
         select new BoundResult(BoundKey.Limits, entry.Index) { Check = check };
 
     /// <summary>The same result with other names for its sets.</summary>

@@ -12,7 +12,7 @@ namespace FlowSim.Analysis.Result;
 /// <param name="terms">Each arm's mean downtime by condition.</param>
 /// <param name="sets">The runs of each arm.</param>
 /// <param name="condition">The index of the condition whose probability varies.</param>
-internal sealed class BreakEvenSearch(DowntimeResult terms, SetOfRuns[] sets, Contest contest, int condition)
+internal sealed class BreakEvenSearch(DowntimeResult terms, SetSample[] sets, DowntimeRanking contest, int condition)
 {
     /// <summary>
     /// The equivalence margin of downtime. An arm that never leads by more yields no break-even point.
@@ -51,7 +51,7 @@ internal sealed class BreakEvenSearch(DowntimeResult terms, SetOfRuns[] sets, Co
     private bool IsAhead(int arm, int other, double chance)
     {
         double Of(Measurement run) => Weighted(i => ArmDowntime.SecondsOf(run, i), chance);
-        return BoundedMean.High(
+        return CensoredMean.High(
             sets[arm].Runs.Join(sets[other].Runs, run => run.Key.Seed, run => run.Key.Seed, (a, b) => Of(a) - Of(b)),
             OutageLength.Ceiling([.. sets[arm].Runs.Select(Of)], terms.UnseenOutageSeconds)) < 0;
     }

@@ -103,8 +103,8 @@ internal sealed record PhaseEstimates
                 Over(run => run.Before is { } before ? run.After?.Less(before) : null)),
         };
 
-        Estimate? Over(Func<PhaseValues, Bounded?> phase) =>
-            Median.Of([.. runs.Select(phase).OfType<Bounded>()], named.Unit);
+        Estimate? Over(Func<PhaseValues, CensoredValue?> phase) =>
+            Median.Of([.. runs.Select(phase).OfType<CensoredValue>()], named.Unit);
     }
 
     public PhaseEstimates With(MeasureImpact? planned) => this with

@@ -28,7 +28,7 @@ public sealed record CommitteeResult(
     internal PlacedSet Placed => new(Set, Exclusion ?? SetPlace.Unbeaten, []);
 
     /// <summary>Returns one result per set; null unless the sets differ in a node count.</summary>
-    internal static CommitteeResult[]? Of(JudgedStudy judged)
+    internal static CommitteeResult[]? Of(StudyComparison judged)
     {
         if (judged.Committees is not [_, ..] committees) return null;
         DecisionRule rule = new(judged.Worlds, judged.Shortlist, competes: _ => false);

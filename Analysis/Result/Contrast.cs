@@ -7,42 +7,42 @@ namespace FlowSim.Analysis.Result;
 /// <summary>One set compared with another in one metric under one condition, paired by seed.</summary>
 /// <param name="Condition">The condition; <c>calm</c> is the base case.</param>
 /// <param name="Verdict">The test's verdict on the set, relative to the reference.</param>
-public sealed record Contrast(string Metric, string Unit, string Condition, string Set, string Reference, Claim Verdict)
+public sealed record Contrast(string Metric, string Unit, string Condition, string Set, string Reference, VerdictKind Verdict)
 {
     /// <summary>A change within this share of the margin is about as large.</summary>
     private const double AboutMargin = 0.25;
 
     /// <summary>Whether a difference holds only for most runs, as too few pairs or censored ones leave no verdict on
     /// means.</summary>
-    public bool IsOfMostRuns => !IsOfWindow && Judgement.IsOfMost(Verdict, Pairs, IsMeanUnknown);
+    public bool IsOfMostRuns => !IsOfWindow && EquivalenceTest.IsOfMost(Verdict, Pairs, IsMeanUnknown);
 
-    /// <inheritdoc cref="Judged.IsMeanUnknown"/>
+    /// <inheritdoc cref="PairedVerdict.IsMeanUnknown"/>
     internal bool IsMeanUnknown { get; init; }
 
     /// <summary>Whether there is no verdict, and censored or missing values may hide a difference of any size.
     /// </summary>
-    internal bool IsOpenAndCensored => Verdict is Claim.Incomplete || (Verdict is Claim.Undecided && IsMeanCensored);
+    internal bool IsOpenAndCensored => Verdict is VerdictKind.Incomplete || (Verdict is VerdictKind.Undecided && IsMeanCensored);
 
     /// <summary>Whether that is so, and the set's own value is only a bound.</summary>
-    internal bool HidesOwnValue => IsOpenAndCensored && Compared.Set is { Censoring: not Bound.None };
+    internal bool HidesOwnValue => IsOpenAndCensored && Compared.Set is { Censoring: not CensoringKind.None };
 
     private bool IsMeanCensored { get; init; }
 
     internal bool IsOfWindow { get; init; }
 
-    /// <inheritdoc cref="JudgedMetric.IsPooled"/>
+    /// <inheritdoc cref="ComparedMetric.IsPooled"/>
     internal bool IsPooled { get; init; }
 
-    /// <inheritdoc cref="JudgedMetric.IsPrimary"/>
+    /// <inheritdoc cref="ComparedMetric.IsPrimary"/>
     internal bool IsPrimary { get; init; }
 
-    /// <inheritdoc cref="Judged.IsCostOfChange"/>
+    /// <inheritdoc cref="PairedVerdict.IsCostOfChange"/>
     internal bool IsCostOfChange { get; init; }
 
-    /// <inheritdoc cref="Judged.FavoursSlower"/>
+    /// <inheritdoc cref="PairedVerdict.FavoursSlower"/>
     internal bool FavoursSlower { get; init; }
 
-    /// <inheritdoc cref="Judged.HidesHarm"/>
+    /// <inheritdoc cref="PairedVerdict.HidesHarm"/>
     internal bool HidesHarm { get; init; }
 
     /// <summary>Whether the slower network's latency is lower beyond the margin, so that more seeds would show neither
@@ -91,7 +91,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     /// at their worst; null if neither. This can decide a comparison whose verdict is open.</summary>
     public bool? IsBetterAtWorst { get; init; }
 
-    /// <inheritdoc cref="Judged.Direction"/>
+    /// <inheritdoc cref="PairedVerdict.Direction"/>
     [JsonInclude]
     internal PairedDirection? Direction { get; init; }
 
@@ -101,7 +101,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     /// <summary>The same for a loss.</summary>
     internal bool IsBehind => Direction is PairedDirection.Behind && !IsEqual;
 
-    /// <inheritdoc cref="Judged.IsAtMargin"/>
+    /// <inheritdoc cref="PairedVerdict.IsAtMargin"/>
     internal bool IsAtMargin { get; init; }
 
     /// <summary>Whether the mean change is about as large as the margin, and may equal it.</summary>
@@ -120,10 +120,10 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
 
     internal WorstCaseLead AtWorst { get; init; }
 
-    /// <inheritdoc cref="Judged.AreTwins"/>
+    /// <inheritdoc cref="PairedVerdict.AreTwins"/>
     internal bool AreTwins { get; init; }
 
-    /// <inheritdoc cref="Judged.CannotDiffer"/>
+    /// <inheritdoc cref="PairedVerdict.CannotDiffer"/>
     internal bool CannotDiffer { get; init; }
 
     /// <summary>Whether the set is better, either as observed or with worst-case values for both sets' censored runs.
@@ -133,46 +133,46 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     /// <summary>
     /// Whether the sets differ significantly, but the median and mean differences have opposite signs.
     /// </summary>
-    internal bool IsMixed => Verdict is Claim.Differs && MedianGain * MeanGain < 0;
+    internal bool IsMixed => Verdict is VerdictKind.Differs && MedianGain * MeanGain < 0;
 
-    internal bool IsGain => Verdict is Claim.Better || IsMixed;
+    internal bool IsGain => Verdict is VerdictKind.Better || IsMixed;
 
-    internal bool IsCost => Verdict is Claim.Worse || IsMixed;
+    internal bool IsCost => Verdict is VerdictKind.Worse || IsMixed;
 
     /// <summary>
     /// Whether the sets count as equal. Runs can be identical merely because a rare event never occurred, so for
     /// metrics of an upgrade's observation window the CI must also lie within the equivalence margin.
     /// </summary>
-    internal bool IsEqual => AreTwins || Verdict is Claim.Equivalent
-        || (Verdict is Claim.Identical && !(IsOfWindow && (Difference!.Low < -Margin || Difference.High > Margin)));
+    internal bool IsEqual => AreTwins || Verdict is VerdictKind.Equivalent
+        || (Verdict is VerdictKind.Identical && !(IsOfWindow && (Difference!.Low < -Margin || Difference.High > Margin)));
 
     /// <summary>Whether there are several pairs, and all differ in the same direction.</summary>
     internal bool IsUnanimous => Pairs > 1 && Math.Max(Higher, Lower) == Pairs;
 
-    internal bool IsSignificant => Verdict is Claim.Better or Claim.Worse or Claim.Differs;
+    internal bool IsSignificant => Verdict is VerdictKind.Better or VerdictKind.Worse or VerdictKind.Differs;
 
     /// <summary>
     /// Whether the test has no verdict, yet the set is worse by more than the margin and the unadjusted CI excludes 0.
     /// This keeps the multiplicity adjustment from hiding harm.
     /// </summary>
-    internal bool IsSuspect => Verdict is Claim.Undecided or Claim.Incomplete && -MedianGain > (Margin ?? 0)
+    internal bool IsSuspect => Verdict is VerdictKind.Undecided or VerdictKind.Incomplete && -MedianGain > (Margin ?? 0)
         && (IsHigherBetter is true ? Difference!.High < 0 : Difference!.Low > 0);
 
     /// <summary>Whether the verdict is inconclusive although the difference's interval excludes 0.</summary>
-    internal bool IsOpenOffZero => Verdict is Claim.Undecided && Difference is { Low: > 0 } or { High: < 0 };
+    internal bool IsOpenOffZero => Verdict is VerdictKind.Undecided && Difference is { Low: > 0 } or { High: < 0 };
 
     /// <summary>Whether there is no verdict yet, although the difference's whole interval is beyond the margin. A gain
     /// that the mean contradicts is not likely.</summary>
-    internal bool IsLikely => Verdict is Claim.Undecided && Difference is { Censoring: Bound.None } change
+    internal bool IsLikely => Verdict is VerdictKind.Undecided && Difference is { Censoring: CensoringKind.None } change
         && (change.Low > (Margin ?? 0) || change.High < -(Margin ?? 0)) && !(MedianGain > 0 && MeanGain < 0);
 
     /// <summary>Whether there is no verdict yet, although that interval and the mean are within the margin.</summary>
-    internal bool IsSmall => Verdict is Claim.Undecided && !AreTwins && !IsOpenAndCensored && Size <= 1
+    internal bool IsSmall => Verdict is VerdictKind.Undecided && !AreTwins && !IsOpenAndCensored && Size <= 1
         && Difference?.Low >= -Margin && Difference.High <= Margin;
 
     /// <summary>The same difference, as neither better nor worse.</summary>
     internal Contrast Undirected =>
-        this with { Verdict = IsSignificant ? Claim.Differs : Verdict, IsHigherBetter = null, Direction = null };
+        this with { Verdict = IsSignificant ? VerdictKind.Differs : Verdict, IsHigherBetter = null, Direction = null };
 
     /// <summary>By how much the set is better in the typical pair; negative if it is worse.</summary>
     internal double MedianGain => Sign * (Difference?.Value ?? 0);
@@ -215,7 +215,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     {
         Set = Reference,
         Reference = Set,
-        Verdict = Verdict is Claim.Better ? Claim.Worse : Verdict is Claim.Worse ? Claim.Better : Verdict,
+        Verdict = Verdict is VerdictKind.Better ? VerdictKind.Worse : Verdict is VerdictKind.Worse ? VerdictKind.Better : Verdict,
         Direction = Direction?.Opposite(),
         Compared = (Compared.Reference, Compared.Set),
         AtWorst = AtWorst with { Sign = -AtWorst.Sign },
@@ -227,8 +227,8 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
             Value = 0 - known.Value,
             Low = 0 - known.High,
             High = 0 - known.Low,
-            Censoring = known.Censoring is Bound.AtLeast ? Bound.AtMost
-                : known.Censoring is Bound.AtMost ? Bound.AtLeast
+            Censoring = known.Censoring is CensoringKind.AtLeast ? CensoringKind.AtMost
+                : known.Censoring is CensoringKind.AtMost ? CensoringKind.AtLeast
                 : known.Censoring,
         },
         MeanDifference = 0 - MeanDifference,
@@ -240,22 +240,22 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     /// Compares two sets under one condition; null if either has no runs, or the pair was not tested.
     /// </summary>
     /// <remarks>Primary metrics are tested for all pairs, others only against the baseline.</remarks>
-    internal static Contrast? Of(JudgedThere there, JudgedMetric metric, int set, int reference)
+    internal static Contrast? Of(VariantComparison there, ComparedMetric metric, int set, int reference)
     {
         if (set < 0 || reference < 0 || set == reference) return null;
         if (set < reference) return Of(there, metric, reference, set)?.Reversed;
         if (reference >= metric.Against.Count) return null;
-        Judged judged = metric.Against[reference][set - reference - 1];
+        PairedVerdict judged = metric.Against[reference][set - reference - 1];
         if (judged.IsUnpaired || judged.IsUntested || judged.IsDiluted) return null;
-        SetFigure other = reference == 0 ? metric.Baseline : metric.Others[reference - 1].Figure;
+        SetEstimate other = reference == 0 ? metric.Baseline : metric.Others[reference - 1].Figure;
         return From(metric, judged, other, there.Name);
     }
 
     /// <summary>A set's comparison with the baseline in the base case.</summary>
-    internal static Contrast WithBaseline(JudgedMetric metric, Judged judged) =>
-        From(metric, judged, metric.Baseline, JudgedThere.Calm);
+    internal static Contrast WithBaseline(ComparedMetric metric, PairedVerdict judged) =>
+        From(metric, judged, metric.Baseline, VariantComparison.Calm);
 
-    private static Contrast From(JudgedMetric metric, Judged judged, SetFigure other, string condition)
+    private static Contrast From(ComparedMetric metric, PairedVerdict judged, SetEstimate other, string condition)
     {
         return new Contrast(metric.Metric.Name, metric.Metric.Unit, condition, judged.Figure.Set, other.Set,
             judged.Claim)
@@ -280,7 +280,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
             FavoursSlower = judged.FavoursSlower,
             HidesHarm = judged.HidesHarm,
             IsMeanUnknown = judged.IsMeanUnknown,
-            IsMeanCensored = judged is { IsOfWindow: false, Sample.Bound: not Bound.None },
+            IsMeanCensored = judged is { IsOfWindow: false, Sample.Bound: not CensoringKind.None },
             AreTwins = judged.AreTwins,
             CannotDiffer = judged.CannotDiffer,
             AtWorst = judged.AtWorst,
@@ -291,13 +291,13 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     }
 
     /// <summary>Compares two sets in the selected metrics, under every condition or variant.</summary>
-    internal static IEnumerable<Contrast> Between(IEnumerable<JudgedThere> conditions, string set, string reference,
-        Func<JudgedStudy, IEnumerable<JudgedMetric>> metrics) =>
+    internal static IEnumerable<Contrast> Between(IEnumerable<VariantComparison> conditions, string set, string reference,
+        Func<StudyComparison, IEnumerable<ComparedMetric>> metrics) =>
         from there in conditions
         let at = there.Judged.IndexOf(set)
         let other = there.Judged.IndexOf(reference)
         from metric in metrics(there.Judged)
         select Of(there, metric, at, other) into contrast
-        where contrast is { Verdict: not Claim.NotMeasured, IsCostOfChange: false }
+        where contrast is { Verdict: not VerdictKind.NotMeasured, IsCostOfChange: false }
         select contrast;
 }

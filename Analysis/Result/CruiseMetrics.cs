@@ -31,5 +31,5 @@ internal static class CruiseMetrics
         || metric.StartsWith("controller-error", StringComparison.Ordinal);
 
     /// <summary>Whether to cite a gain before larger ones. The base case is the usual state.</summary>
-    public static bool Leads(Contrast gain) => gain.Condition is JudgedThere.Calm;
+    public static bool Leads(Contrast gain) => gain.Condition is VariantComparison.Calm;
 }

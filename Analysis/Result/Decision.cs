@@ -144,14 +144,14 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     public int FewestSeeds { get; init; }
 
     /// <summary>Decides between the sets of a study, in its base case and under its conditions.</summary>
-    internal static Decision Of(JudgedStudy judged) => Of(judged.Worlds, judged.Shortlist);
+    internal static Decision Of(StudyComparison judged) => Of(judged.Worlds, judged.Shortlist);
 
     /// <summary>Decides between sets across some conditions or model variants.</summary>
     /// <param name="worlds">
     /// The verdicts per condition or variant. The first entry has all sets, baseline first.
     /// </param>
     /// <param name="limits">The results of the limit checks; null without limits.</param>
-    internal static Decision Of(IReadOnlyList<JudgedThere> worlds, Shortlist? limits = null) =>
+    internal static Decision Of(IReadOnlyList<VariantComparison> worlds, Shortlist? limits = null) =>
         new DecisionRule(worlds, limits).Decide();
 
     internal IReadOnlyList<string> At(SetPlace place) =>

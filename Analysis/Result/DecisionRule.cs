@@ -12,7 +12,7 @@ namespace FlowSim.Analysis.Result;
 /// comparisons.</remarks>
 internal sealed partial class DecisionRule
 {
-    private readonly IReadOnlyList<JudgedThere> conditions;
+    private readonly IReadOnlyList<VariantComparison> conditions;
     private readonly Shortlist? limits;
     private readonly HarmComparison harms;
 
@@ -37,7 +37,7 @@ internal sealed partial class DecisionRule
     /// <param name="conditions">The sets in each condition or model variant.</param>
     /// <param name="limits">The results of the limit checks; null without limits.</param>
     /// <param name="competes">Which sets take part; null for all. The verdicts on their pairs stay the same.</param>
-    public DecisionRule(IReadOnlyList<JudgedThere> conditions, Shortlist? limits, Func<string, bool>? competes = null)
+    public DecisionRule(IReadOnlyList<VariantComparison> conditions, Shortlist? limits, Func<string, bool>? competes = null)
     {
         this.conditions = conditions;
         this.limits = limits;
@@ -61,7 +61,7 @@ internal sealed partial class DecisionRule
                 Contrast[] aims = Aims(set, other);
                 // A withheld verdict may hide a trade-off.
                 bool lacksRestarts = unfinished.Contains(other) || stuck.Contains(other);
-                if (lacksRestarts && aims.Any(aim => aim.Verdict is Claim.Incomplete)) continue;
+                if (lacksRestarts && aims.Any(aim => aim.Verdict is VerdictKind.Incomplete)) continue;
                 bool prevails = aims.Any(aim => aim.Prevails), isAhead = IsAheadWithoutLoss(aims);
                 if (!(prevails || isAhead) || aims.Any(aim => aim.IsCost || aim.IsSuspect)) continue;
                 if (FailsMore(set, other) || SettlesLater(set, other)) continue;
@@ -70,7 +70,7 @@ internal sealed partial class DecisionRule
             }
         }
 
-        string[] SetsWhere(Func<SetOfRuns, Criteria, bool> holds) => [.. competing.Intersect(
+        string[] SetsWhere(Func<SetSample, Criteria, bool> holds) => [.. competing.Intersect(
             conditions.SelectMany(there => there.Judged.Groups.Where(set => holds(set, there.Judged.Criteria)))
                 .Select(set => set.Name))];
     }
@@ -168,7 +168,7 @@ internal sealed partial class DecisionRule
                select lead;
 
         // An estimate from half of the runs or fewer does not describe the set.
-        static bool Lacks(JudgedThere there, JudgedMetric metric, string set) =>
+        static bool Lacks(VariantComparison there, ComparedMetric metric, string set) =>
             there.Judged.FigureOf(metric, set) is not { Estimate: { } known } figure || 2 * known.N <= figure.Runs;
     }
 
@@ -197,7 +197,7 @@ internal sealed partial class DecisionRule
     }
 
     private static DecisionOutcome WithoutWinner(IEnumerable<Contrast> differences, Contrast[][] pairs) =>
-        differences.Any(aim => aim is { Verdict: Claim.Differs, IsDirected: false })
+        differences.Any(aim => aim is { Verdict: VerdictKind.Differs, IsDirected: false })
         && pairs.All(aims => aims.All(aim => aim.IsEqual || !aim.IsDirected))
             ? DecisionOutcome.Unranked
             : DecisionOutcome.Inconclusive;
@@ -245,7 +245,7 @@ internal sealed partial class DecisionRule
 
     private bool IsUntested(string set) => conditions.Any(there => there.Judged.IsUntested(set));
 
-    private static bool IsCutShort(JudgedThere there, string set) =>
+    private static bool IsCutShort(VariantComparison there, string set) =>
         there.Judged.IndexOf(set) is >= 0 and var at && there.Judged.Groups[at].Runs.Any(CensoredValues.IsHalted);
 
     /// <remarks>A latency is measured if any of its ranking periods is.</remarks>
@@ -306,7 +306,7 @@ internal sealed partial class DecisionRule
 
     /// <summary>Whether any run of a set halted, forked or violated an invariant. In an upgrade study a halt is a
     /// paired metric instead, and eliminates no set.</summary>
-    private static bool Halts(JudgedThere there, string set) =>
+    private static bool Halts(VariantComparison there, string set) =>
         there.Judged.Violated.Contains(set)
         || (there.Judged.IndexOf(set) is >= 0 and var at && there.Judged.Broken[at] is var broken
             && (there.Judged.IsOfUpgrade ? broken.Forked > 0
@@ -323,7 +323,7 @@ internal sealed partial class DecisionRule
 
     /// <summary>One term of that score. A set that lacks a metric, or that it does not rank, ties with the worst of the
     /// others. A slower network with a lower latency ties with the faster one.</summary>
-    private static double Behind(JudgedThere there, JudgedMetric metric, string set)
+    private static double Behind(VariantComparison there, ComparedMetric metric, string set)
     {
         if (Ranked(set) is not { } estimate)
         {
@@ -332,7 +332,7 @@ internal sealed partial class DecisionRule
         }
 
         if (metric is not { Margin: > 0 and { } margin, Criterion.IsHigherGood: { } isHigherGood }) return 0;
-        if (estimate is { Span: null, Bound: not Bound.None } && IsCutShort(there, set)) return double.PositiveInfinity;
+        if (estimate is { Span: null, Bound: not CensoringKind.None } && IsCutShort(there, set)) return double.PositiveInfinity;
         double value = metric.Criterion.Compared(estimate.Span?.Most ?? estimate.Value).Value;
         value = Faster(there, metric, set).Select(other => Ranked(other)?.Value ?? value).Append(value).Max();
         return (isHigherGood ? -value : value) / margin;
@@ -342,7 +342,7 @@ internal sealed partial class DecisionRule
     }
 
     /// <summary>The faster networks that have a higher latency than a set.</summary>
-    private static IEnumerable<string> Faster(JudgedThere there, JudgedMetric metric, string set)
+    private static IEnumerable<string> Faster(VariantComparison there, ComparedMetric metric, string set)
     {
         if (there.Judged.Criteria.Choices is null) return [];
         int at = there.Judged.IndexOf(set);

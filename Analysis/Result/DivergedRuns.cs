@@ -8,9 +8,9 @@ internal sealed class DivergedRuns
 {
     public static readonly DivergedRuns None = new([], []);
 
-    private readonly (JudgedThere There, JudgedMetric Share)[] conditions;
+    private readonly (VariantComparison There, ComparedMetric Share)[] conditions;
 
-    private DivergedRuns((JudgedThere There, JudgedMetric Share)[] conditions, IEnumerable<(string, string)> listed)
+    private DivergedRuns((VariantComparison There, ComparedMetric Share)[] conditions, IEnumerable<(string, string)> listed)
     {
         this.conditions = conditions;
         Listed = [.. listed.SelectMany(Everywhere).OfType<Contrast>()];
@@ -28,7 +28,7 @@ internal sealed class DivergedRuns
     public DivergedRuns Labelled(Func<Contrast, Contrast> label, Func<string, string> setOf) =>
         new(conditions, []) { Listed = [.. Listed.Select(label)], SetOf = name => SetOf(setOf(name)) };
 
-    public static DivergedRuns Of(ScenarioResult result, JudgedStudy judged)
+    public static DivergedRuns Of(ScenarioResult result, StudyComparison judged)
     {
         if (result is not { Divergence: { } rates, Sets.Count: > 1 }) return None;
         var counts = rates.Arms.SelectMany(arm => arm.Counted).DistinctBy(run => run.Key)
@@ -39,7 +39,7 @@ internal sealed class DivergedRuns
         return new DivergedRuns([.. judged.Worlds.Select(there => (there, ShareIn(there.Judged)))],
             result.Sets.Select(set => (set, result.Sets[0])).Union(ends));
 
-        JudgedMetric ShareIn(JudgedStudy study) =>
+        ComparedMetric ShareIn(StudyComparison study) =>
             study.DivergedRuns(counts, [.. study.Study.Sets.Select(set => strategies[set].FirstOrDefault(""))]);
     }
 
@@ -49,10 +49,10 @@ internal sealed class DivergedRuns
     {
         int at = Array.FindIndex(conditions, one => condition?.Equals(one.There.Name) ?? true);
         if (at < 0) return null;
-        (JudgedThere there, JudgedMetric share) = conditions[at];
+        (VariantComparison there, ComparedMetric share) = conditions[at];
         var contrast = Contrast.Of(there, share, there.Judged.IndexOf(SetOf(set)),
             there.Judged.IndexOf(SetOf(reference)));
-        if (contrast is null or { Verdict: Claim.NotMeasured }) return null;
+        if (contrast is null or { Verdict: VerdictKind.NotMeasured }) return null;
         return contrast with { Set = set, Reference = reference };
     }
 }

@@ -19,13 +19,13 @@ public sealed record DowntimeResult(IReadOnlyList<ConditionChance> Chances, IRea
     /// The groups of competing arms: each sweep point has a group of the arms that flow-go supports, and a group of all
     /// arms.
     /// </summary>
-    internal IReadOnlyList<Contest> Contests { get; init; } = [];
+    internal IReadOnlyList<DowntimeRanking> Contests { get; init; } = [];
 
     /// <summary>Computes the downtime terms; null if no condition has a probability.</summary>
-    internal static DowntimeResult? Of(ScenarioResult result, JudgedStudy judged)
+    internal static DowntimeResult? Of(ScenarioResult result, StudyComparison judged)
     {
-        SetOfRuns[] sets = [.. judged.Groups.Select(set =>
-            new SetOfRuns(set.Name, [.. set.Runs.Where(run => run.WeightedRuns.Count > 0)]))
+        SetSample[] sets = [.. judged.Groups.Select(set =>
+            new SetSample(set.Name, [.. set.Runs.Where(run => run.WeightedRuns.Count > 0)]))
                 .Where(set => set.Runs.Count > 0)];
         if (sets.Length == 0) return null;
         ConditionChance[] chances =
@@ -44,7 +44,7 @@ public sealed record DowntimeResult(IReadOnlyList<ConditionChance> Chances, IRea
         };
     }
 
-    private IEnumerable<Contest> ContestsOf(ScenarioResult result)
+    private IEnumerable<DowntimeRanking> ContestsOf(ScenarioResult result)
     {
         if (result.Decision is not { } all
             || !result.PrimaryMetrics.Contains(WindowMetrics.Downtime.Name)) yield break;
@@ -52,8 +52,8 @@ public sealed record DowntimeResult(IReadOnlyList<ConditionChance> Chances, IRea
         {
             int[] present = [.. point.Where(i => ArmAt(i).IsInFlowGo)];
             if (present.Length < point.Count() && Competing(present, result.BestInFlowGo ?? all) is [_, ..] own)
-                yield return new Contest(point.Key, IsInFlowGo: true, own);
-            if (Competing(point, all) is [_, ..] any) yield return new Contest(point.Key, IsInFlowGo: false, any);
+                yield return new DowntimeRanking(point.Key, IsInFlowGo: true, own);
+            if (Competing(point, all) is [_, ..] any) yield return new DowntimeRanking(point.Key, IsInFlowGo: false, any);
         }
 
         string PointOf(int i) => string.Join(", ", ArmAt(i).Factors.Select(level => $"{level.Factor} {level.Text}"));
@@ -61,7 +61,7 @@ public sealed record DowntimeResult(IReadOnlyList<ConditionChance> Chances, IRea
         StudyArm ArmAt(int i) => result.Arms.First(arm => arm.Set == Arms[i].Set);
 
         int[] Competing(IEnumerable<int> arms, Decision decision) => [.. arms.Where(i =>
-            Arms[i].Censoring is Bound.None && decision.PlaceOf(Arms[i].Set).IsEligible
+            Arms[i].Censoring is CensoringKind.None && decision.PlaceOf(Arms[i].Set).IsEligible
             && !decision.FailsMore.Any(one => one.Set == Arms[i].Set))];
     }
 }
@@ -75,19 +75,19 @@ public sealed record ConditionChance(string Condition, double Chance);
 /// </summary>
 /// <param name="MeanSeconds">The means, in the order of <see cref="DowntimeResult.Chances"/>.</param>
 /// <param name="Censoring">Whether any mean is a lower bound, because a run ended during an outage.</param>
-public sealed record ArmDowntime(string Set, IReadOnlyList<double> MeanSeconds, Bound Censoring)
+public sealed record ArmDowntime(string Set, IReadOnlyList<double> MeanSeconds, CensoringKind Censoring)
 {
-    internal static ArmDowntime Of(SetOfRuns set) => new(set.Name,
+    internal static ArmDowntime Of(SetSample set) => new(set.Name,
         [.. set.Runs[0].WeightedRuns.Select((_, i) => set.Runs.Average(run => SecondsOf(run, i)))],
-        Bounded.OfSum([.. set.Runs.SelectMany(run => run.WeightedRuns).Select(term => term.Downtime()!.Value)]))
+        CensoredValue.OfSum([.. set.Runs.SelectMany(run => run.WeightedRuns).Select(term => term.Downtime()!.Value)]))
     {
         Bounds = [.. set.Runs[0].WeightedRuns.Select((_, i) =>
-            Bounded.OfSum([.. set.Runs.Select(run => run.WeightedRuns[i].Downtime()!.Value)]))],
+            CensoredValue.OfSum([.. set.Runs.Select(run => run.WeightedRuns[i].Downtime()!.Value)]))],
     };
 
-    private Bound[]? Bounds { get; init; }
+    private CensoringKind[]? Bounds { get; init; }
 
-    internal Bound CensoringOf(int condition) => Bounds?[condition] ?? Censoring;
+    internal CensoringKind CensoringOf(int condition) => Bounds?[condition] ?? Censoring;
 
     internal static double SecondsOf(Measurement run, int condition) =>
         run.WeightedRuns[condition].Downtime()!.Value.Value;
@@ -109,4 +109,4 @@ public sealed record BreakEven(
 /// <param name="Point">Their point of a sweep; empty without one.</param>
 /// <param name="IsInFlowGo">Whether arms that flow-go lacks are left out.</param>
 /// <param name="Arms">Their positions in <see cref="DowntimeResult.Arms"/>.</param>
-internal sealed record Contest(string Point, bool IsInFlowGo, IReadOnlyList<int> Arms);
+internal sealed record DowntimeRanking(string Point, bool IsInFlowGo, IReadOnlyList<int> Arms);

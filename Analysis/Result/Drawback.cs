@@ -43,7 +43,7 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
     /// <param name="worlds">The sets in the base case and under each condition.</param>
     /// <param name="reference">The set to compare with. Non-primary metrics are tested only if one of the two is the
     /// baseline.</param>
-    internal static IReadOnlyList<Drawback> Of(IReadOnlyList<JudgedThere> worlds, string set, string reference) =>
+    internal static IReadOnlyList<Drawback> Of(IReadOnlyList<VariantComparison> worlds, string set, string reference) =>
     [
         .. worlds.SelectMany(there => Under(there, set, reference))
             .OrderBy(one => one.Kind).ThenByDescending(one => IsGrave(MetricCatalogue.Named(one.Contrast.Metric)))
@@ -64,9 +64,9 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
     /// their kind.
     /// </summary>
     private static bool IsGrave(MetricDefinition metric) =>
-        metric.IsTrouble || metric.Criterion.Good is Good.Zero || metric == BlockShares.Min;
+        metric.IsTrouble || metric.Criterion.Good is PreferredDirection.Zero || metric == BlockShares.Min;
 
-    private static IEnumerable<Drawback> Under(JudgedThere there, string set, string reference)
+    private static IEnumerable<Drawback> Under(VariantComparison there, string set, string reference)
     {
         Criteria criteria = there.Judged.Criteria;
         SetTiming? own = criteria.Timings?.GetValueOrDefault(set);
@@ -79,7 +79,7 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
         }
     }
 
-    private static IEnumerable<JudgedMetric> Tested(JudgedStudy judged)
+    private static IEnumerable<ComparedMetric> Tested(StudyComparison judged)
     {
         bool isByPeriod = judged.Deciding.Any(one => PeriodMetrics.Find(one.Metric.Name) is not null)
             && judged.Runs.Any(run => run.IsDisturbed);
@@ -106,7 +106,7 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
         if (own is null || other is null) return KindOf(contrast);
         // A secondary metric needs more seeds for a verdict than the gain does, so its CI suffices.
         bool hasMoreBlocks = metric == BlockRate.Rate && contrast.ReferenceValue > 0
-            && contrast.Difference is { Censoring: Bound.None } more && (contrast.IsSignificant || more.Low > 0)
+            && contrast.Difference is { Censoring: CensoringKind.None } more && (contrast.IsSignificant || more.Low > 0)
             && more.Value >= MoreBlocksShare * contrast.ReferenceValue;
         if (hasMoreBlocks && own.ViewSeconds < other.ViewSeconds) return DrawbackKind.MoreBlocks;
         IEnumerable<double> asked = own.Behind(metric).Zip(other.Behind(metric), (input, usual) => input - usual);
@@ -125,7 +125,7 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
     private static DrawbackKind? KindOf(Contrast contrast)
     {
         if (contrast is not { Difference: { } difference, IsEqual: false }
-            || (difference.Censoring is Bound.InPart && !contrast.IsSignificant)) return null;
+            || (difference.Censoring is CensoringKind.InPart && !contrast.IsSignificant)) return null;
         double margin = contrast.Margin ?? 0;
         if (contrast.IsHigherBetter is null)
         {

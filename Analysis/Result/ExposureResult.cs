@@ -19,7 +19,7 @@ internal sealed record ExposureResult(ExposureSource Source, bool GrowsWithWindo
 }
 
 /// <summary>The mean calculated risk of the cases behind a rate. It ranks nothing.</summary>
-internal sealed record CalculatedRisk(string Metric, double Value, Bound Censoring)
+internal sealed record CalculatedRisk(string Metric, double Value, CensoringKind Censoring)
 {
     /// <summary>An arm's risks; none with a bug, or where exposure does not end.</summary>
     public static CalculatedRisk[] Of(DivergenceArm arm) =>

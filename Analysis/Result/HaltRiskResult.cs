@@ -15,7 +15,7 @@ public sealed record HaltRiskResult(IReadOnlyList<ArmHaltRisk> Arms, IReadOnlyLi
     internal ArmHaltRisk[] Estimated => [.. Arms.Where(arm => arm.DirectBecause is null)];
 
     /// <summary>Null unless the runs were asked for critical chunks.</summary>
-    internal static HaltRiskResult? Of(ScenarioResult result, JudgedStudy judged)
+    internal static HaltRiskResult? Of(ScenarioResult result, StudyComparison judged)
     {
         ArmHaltRisk[] arms =
         [
@@ -24,7 +24,7 @@ public sealed record HaltRiskResult(IReadOnlyList<ArmHaltRisk> Arms, IReadOnlyLi
                where set.Runs.Any(run => run.Risk is not null)
                select ArmHaltRisk.Of(set, there),
         ];
-        ArmHaltRisk?[] weighted = [.. arms.Where(arm => arm.Condition is JudgedThere.Calm).Select(arm =>
+        ArmHaltRisk?[] weighted = [.. arms.Where(arm => arm.Condition is VariantComparison.Calm).Select(arm =>
             arm.Weighted(judged.Groups.First(set => set.Name == arm.Set)))];
         if (!weighted.Contains(null)) arms = [.. arms, .. weighted.OfType<ArmHaltRisk>()];
         return arms.Length == 0 ? null : new HaltRiskResult(arms, [.. ShareBreakEven.Of(result, arms)]);

@@ -12,16 +12,16 @@ internal sealed class HarmComparison
     /// <summary>The harms that can spare a set downtime.</summary>
     private static readonly Harm[] Failures = [Harm.CalledOff, Harm.IncorrectSeal];
 
-    private readonly IReadOnlyList<JudgedThere> conditions;
+    private readonly IReadOnlyList<VariantComparison> conditions;
     private readonly ILookup<string, Measurement> runs;
     private readonly Dictionary<(string Set, Harm Kind), double> failures = [];
 
-    public HarmComparison(IReadOnlyList<JudgedThere> conditions)
+    public HarmComparison(IReadOnlyList<VariantComparison> conditions)
     {
         this.conditions = conditions;
         runs = conditions.SelectMany(there => there.Judged.Runs).ToLookup(run => run.Key.Set);
         if (!IsPrimary(WindowMetrics.Downtime)) return;
-        foreach (SetOfRuns set in conditions.SelectMany(there => there.Judged.Groups))
+        foreach (SetSample set in conditions.SelectMany(there => there.Judged.Groups))
         {
             // Skip runs of probability-weighted conditions, which have no downtime value. TermsOf includes them through
             // their base-case run.
@@ -55,7 +55,7 @@ internal sealed class HarmComparison
         {
             int[] excess = [.. ExcessBySeed(set, rival)];
             int more = excess.Count(one => one > 0), fewer = excess.Count(one => one < 0);
-            return more > fewer && Binomial.CDF(0.5, more + fewer, fewer) < Judgement.Alpha;
+            return more > fewer && Binomial.CDF(0.5, more + fewer, fewer) < EquivalenceTest.Alpha;
         });
 
     private bool IsPrimary(MetricDefinition metric) =>
@@ -70,6 +70,6 @@ internal sealed class HarmComparison
 
     private static int Seals(Measurement run) => Harm.IncorrectSeal.IsIn(run) ? 1 : 0;
 
-    private static IReadOnlyList<Measurement> RunsOf(JudgedThere there, string set) =>
+    private static IReadOnlyList<Measurement> RunsOf(VariantComparison there, string set) =>
         there.Judged.IndexOf(set) is >= 0 and var at ? there.Judged.Groups[at].Runs : [];
 }

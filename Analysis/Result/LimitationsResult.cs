@@ -6,18 +6,18 @@ public enum FlowGoSupport { Yes, Formerly, No }
 /// <summary>An example run that demonstrates a result.</summary>
 /// <param name="Set">The grid cell.</param>
 /// <param name="Node">The node to look at; null for the whole network.</param>
-public sealed record ShownBy(string Set, ulong Seed, string? Node);
+public sealed record RunExample(string Set, ulong Seed, string? Node);
 
 /// <summary>The worst outcome of one event ordering over all seeds, under one upgrade mechanism.</summary>
 /// <param name="Limitation">The number of the limitation that it demonstrates; null unless the node diverges.</param>
 /// <param name="Run">A run with that outcome.</param>
-public sealed record OrderingResult(Ordering Ordering, OrderingOutcome Outcome, int? Limitation, ShownBy Run);
+public sealed record OrderingResult(Ordering Ordering, OrderingOutcome Outcome, int? Limitation, RunExample Run);
 
 /// <summary>Whether an upgrade mechanism removes a known limitation, or meets a goal.</summary>
 /// <param name="Number">The criterion's number in the working group's list, from 1.</param>
 /// <param name="IsMet">Null if runs are missing and the others show no violation.</param>
 /// <param name="Run">A counterexample, or else a run that tests the criterion; null for none.</param>
-public sealed record CriterionResult(int Number, bool? IsMet, ShownBy? Run);
+public sealed record CriterionResult(int Number, bool? IsMet, RunExample? Run);
 
 /// <summary>
 /// Rates one upgrade mechanism against the four limitations of height-coordinated upgrades and the three goals that
@@ -50,7 +50,7 @@ public sealed record MechanismResult
     public required double? ExecutionPausedSeconds { get; init; }
 
     /// <summary>The run behind <see cref="ExecutionPausedSeconds"/>.</summary>
-    public required ShownBy? PlannedRun { get; init; }
+    public required RunExample? PlannedRun { get; init; }
 
     /// <summary>
     /// The outcome of each simulated order of upgrade events, sorted like <see cref="Ordering.All"/>.

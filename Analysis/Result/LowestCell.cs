@@ -15,14 +15,14 @@ internal sealed record LowestCell(MetricEstimate Cell, bool IsHighest, int Ties,
     public const int FewestCells = 3;
 
     /// <summary>Null if the cells are few, all have one value, or none has an uncensored one.</summary>
-    public static LowestCell? Of(ScenarioResult result, JudgedStudy judged, Lazy<string?>? ownCell)
+    public static LowestCell? Of(ScenarioResult result, StudyComparison judged, Lazy<string?>? ownCell)
     {
         string[] swept = [.. result.Sets.Where(set => result.LevelsOf(set).Any())];
         if (swept.Length < FewestCells) return null;
         string metric = SweepCurve.MetricsOf(result)[0];
         MetricEstimate[] cells = result.Conditions.Select(MeasuredUnder).FirstOrDefault(some => some.Length > 0, []);
         bool isHighest = MetricCatalogue.Named(metric).Criterion.IsHigherGood is true;
-        MetricEstimate[] lowest = [.. cells.Where(one => one.Compared!.Censoring is Bound.None)
+        MetricEstimate[] lowest = [.. cells.Where(one => one.Compared!.Censoring is CensoringKind.None)
             .GroupBy(one => one.Compared!.Value).MinBy(same => isHighest ? -same.Key : same.Key)?.ToArray() ?? []];
         if (lowest is [] || lowest.Length == cells.Length) return null;
 

@@ -35,7 +35,7 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
     public double? Level { get; init; }
 
     /// <summary>Whether the value is only a bound, because runs ended before it was observed.</summary>
-    public Bound Censoring { get; init; }
+    public CensoringKind Censoring { get; init; }
 
     /// <summary>The number of censored runs, if they affect the value.</summary>
     public int CensoredRuns { get; init; }
@@ -47,7 +47,7 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
     /// <summary>Whether it is a difference from or to a wait that never ends, and so has no size.</summary>
     internal bool IsEndless { get; private init; }
 
-    internal IntervalEstimate Between(SetFigure set, SetFigure reference) =>
+    internal IntervalEstimate Between(SetEstimate set, SetEstimate reference) =>
         this with { IsEndless = Value != 0 && (set.Estimate?.Never ?? reference.Estimate?.Never) is not null };
 
     /// <summary>
@@ -110,7 +110,7 @@ public sealed record MetricEstimate(
     public double? SkewedMean { get; init; }
 
     /// <summary>Whether <see cref="SkewedMean"/> is only a bound.</summary>
-    internal Bound MeanCensoring { get; private init; }
+    internal CensoringKind MeanCensoring { get; private init; }
 
     /// <summary>The worst run's value; null if the metric has no preferred direction.</summary>
     public double? Worst { get; init; }
@@ -130,11 +130,11 @@ public sealed record MetricEstimate(
     /// <summary>The comparison with the baseline set under the same condition; null for the baseline.</summary>
     public Contrast? VersusBaseline { get; init; }
 
-    internal static MetricEstimate Of(SetFigure figure, MetricDefinition metric, string condition) =>
+    internal static MetricEstimate Of(SetEstimate figure, MetricDefinition metric, string condition) =>
         new(metric.Name, metric.Unit, figure.Set, condition, IntervalEstimate.Of(figure.Estimate, metric))
         {
             SkewedMean = metric.CountsCases ? null : figure.MeanBeside?.Value,
-            MeanCensoring = figure.MeanBeside?.Bound ?? Bound.None,
+            MeanCensoring = figure.MeanBeside?.Bound ?? CensoringKind.None,
             Compared = IntervalEstimate.Of(figure.Absolute, metric),
             Worst = figure.Worst?.Value,
             RunsWithAny = figure.Any is { } any
@@ -156,7 +156,7 @@ public sealed record RateResult(int Events, int Total, IntervalEstimate? Share)
 
     internal static RateResult Of(Frequency frequency) =>
         new(frequency.Events, frequency.Total, IntervalEstimate.OfShare(frequency.Rate) is { } share
-            ? share with { Censoring = frequency.Censored > 0 ? Bound.AtLeast : Bound.None }
+            ? share with { Censoring = frequency.Censored > 0 ? CensoringKind.AtLeast : CensoringKind.None }
             : null)
         { Censored = frequency.Censored };
 
@@ -204,7 +204,7 @@ public sealed record LimitResult(string Set, string Condition, string Metric, st
     public double? Worst { get; init; }
 
     /// <summary>Whether <see cref="Worst"/> is only a bound, because its run halted or ended first.</summary>
-    public Bound WorstCensoring { get; init; }
+    public CensoringKind WorstCensoring { get; init; }
 
     /// <inheritdoc cref="RareBreach.Symptoms"/>
     internal IReadOnlyList<SharedSymptom> Symptoms { get; init; } = [];
@@ -233,7 +233,7 @@ public sealed record LimitResult(string Set, string Condition, string Metric, st
             Runs = rare?.Runs ?? 0,
             OfRuns = rare?.Of ?? 0,
             Worst = rare?.Worst.Value,
-            WorstCensoring = rare?.Worst.Bound ?? Bound.None,
+            WorstCensoring = rare?.Worst.Bound ?? CensoringKind.None,
             Symptoms = rare?.Symptoms ?? [],
         };
 }

@@ -39,5 +39,5 @@ internal sealed record MetricLead(
                 .OfType<Contrast>();
     }
 
-    private static bool IsWin(Contrast one) => one.Verdict is Claim.Better || one.IsBetterAtWorst is true;
+    private static bool IsWin(Contrast one) => one.Verdict is VerdictKind.Better || one.IsBetterAtWorst is true;
 }

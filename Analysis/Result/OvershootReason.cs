@@ -29,7 +29,7 @@ internal sealed record OvershootReason(string Condition, SetRecovery First, SetR
         SetRecovery[] sets = [.. result.Sets.Select(set => SetRecovery.Measure(result, set, condition))
             .OfType<SetRecovery>()];
         SetRecovery? first = sets.Where(one => decision.PlaceOf(one.Set).IsEligible).MinBy(one => one.Time.Value);
-        if (first is not { Time.Censoring: Bound.None, Overshoot.Censoring: Bound.None }) return null;
+        if (first is not { Time.Censoring: CensoringKind.None, Overshoot.Censoring: CensoringKind.None }) return null;
         SetRecovery? later = first.Set == result.Sets[0] ? sets.MaxBy(one => one.Time.Value)
             : Array.Find(sets, one => one.Set == result.Sets[0]);
         if (later is null || !IsSooner(result, first.Set, later.Set, condition)) return null;

@@ -17,7 +17,7 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
     public IReadOnlyList<Drawback> Costs { get; private init; } = [];
 
     /// <summary>Adds the sweep and the costs of its thresholds to a result that has one.</summary>
-    public static ScenarioResult AddedTo(ScenarioResult result, JudgedStudy judged)
+    public static ScenarioResult AddedTo(ScenarioResult result, StudyComparison judged)
     {
         FactorLevel[] levels = [.. result.Sets.SelectMany(result.LevelsOf)];
         bool isOfOneNumber = levels.Length > 1
@@ -31,7 +31,7 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
             return result with { Sweep = sweep };
 
         sweep = sweep.WithRange(decision, result.Sets[0]);
-        IReadOnlyList<JudgedThere> conditions = judged.WithDefaultMetric().Worlds;
+        IReadOnlyList<VariantComparison> conditions = judged.WithDefaultMetric().Worlds;
         Drawback[] costs = [.. sweep.Thresholds.SelectMany(set => CostsOf(set, sweep.ReferenceFor(set, result)))];
         result = result with { Sweep = sweep with { Costs = costs } };
 
@@ -46,7 +46,7 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
             if (reference is null) return [];
             if (reference == judged.Study.Sets[0]) return Drawback.Of(conditions, set, reference);
             // Secondary metrics are tested only against the first set, so judge the two again.
-            JudgedThere[] both = [.. conditions.Where(there => there.Judged.IndexOf(reference) >= 0)
+            VariantComparison[] both = [.. conditions.Where(there => there.Judged.IndexOf(reference) >= 0)
                 .Select(there => there with { Judged = there.Judged.Among([reference, set]) })];
             return Drawback.Of(both, set, reference);
         }

@@ -14,7 +14,7 @@ namespace FlowSim.Analysis.Result;
 /// <param name="RunsSporked">Runs in which repairs failed and the network sporked.</param>
 /// <param name="RunsCalledOff">Runs in which the upgrade was called off.</param>
 public sealed record RecoveryResult(int RunsWithOutage, double? MeanOutageSeconds, double MeanDowntimeSeconds,
-    Bound Censoring, int RepairedNodes, int RunsSporked, int RunsCalledOff)
+    CensoringKind Censoring, int RepairedNodes, int RunsSporked, int RunsCalledOff)
 {
     internal static RecoveryResult? Of(ArmRecovery? arm) => arm is null ? null
         : new(arm.Outages.Count, arm.MeanOutage?.Value, arm.MeanDowntime.Value, arm.MeanDowntime.Bound,

@@ -112,6 +112,6 @@ internal sealed record ScopedRuns(FindingScope Scope, IReadOnlyList<Measurement>
             [.. set.Select(run => run with { Finality = NoFinality, Views = NoViews, Course = null })])
         {
             Switchovers = [.. set.Take(MostTimelines).SelectMany(run => RecordedTimeline.Of(run.Course)?.Events ?? [])
-                .Where(one => one.Kind is LandmarkKind.Switchover)],
+                .Where(one => one.Kind is TimelineEventKind.Switchover)],
         });
 }

@@ -46,13 +46,13 @@ public sealed record RobustnessResult(
         from one in Cases
         from loss in one.Losses
         where loss.Set == set
-        orderby (one.Condition is JudgedThere.Calm ? 0 : 1) + (one.Variant is null ? 0 : 1)
+        orderby (one.Condition is VariantComparison.Calm ? 0 : 1) + (one.Variant is null ? 0 : 1)
         select (one, loss);
 
     /// <summary>Tests the best sets of a decision.</summary>
     /// <param name="worlds">The sets in each case.</param>
     /// <param name="decision">The decision under the assumed model; null for one set.</param>
-    internal static RobustnessResult Of(IReadOnlyList<JudgedThere> worlds, Decision? decision) => Of(worlds,
+    internal static RobustnessResult Of(IReadOnlyList<VariantComparison> worlds, Decision? decision) => Of(worlds,
         decision is null ? worlds[0].Judged.Study.Sets
         : decision.Winners.Count > 0 ? decision.Winners
         : decision.At(SetPlace.Unbeaten) is { Count: > 0 } unbeaten ? unbeaten
@@ -62,9 +62,9 @@ public sealed record RobustnessResult(
     /// <param name="worlds">The sets in each case.</param>
     /// <param name="among">The sets that compete, the tested ones included.</param>
     internal static RobustnessResult Of(
-        IReadOnlyList<JudgedThere> worlds, IReadOnlyList<string> tested, IReadOnlyList<string> among)
+        IReadOnlyList<VariantComparison> worlds, IReadOnlyList<string> tested, IReadOnlyList<string> among)
     {
-        MetricDefinition[] metrics = JudgedStudy.DecidingIn([.. worlds.Select(variant => variant.Judged)]);
+        MetricDefinition[] metrics = StudyComparison.DecidingIn([.. worlds.Select(variant => variant.Judged)]);
         return new(tested, [.. worlds.Select(variant => RobustnessCase.Of(variant, among, metrics))],
         [
             .. from metric in metrics
@@ -98,9 +98,9 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
 
     /// <param name="ranking">The metrics that rank the sets in any case. Their periods follow the primary metrics.
     /// </param>
-    internal static RobustnessCase Of(JudgedThere variant, IReadOnlyList<string> among, MetricDefinition[] ranking)
+    internal static RobustnessCase Of(VariantComparison variant, IReadOnlyList<string> among, MetricDefinition[] ranking)
     {
-        JudgedStudy judged = variant.Judged;
+        StudyComparison judged = variant.Judged;
         Decision decision = new DecisionRule([variant], null, set => among.Contains(set)).Decide();
         return new RobustnessCase(variant.Name, variant.Condition, variant.Instead.Length == 0 ? null : variant.Instead,
             decision.Outcome, decision.Winners,
@@ -115,7 +115,7 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
             ],
             [
                 .. from metric in judged.Primary.Union(
-                       ranking.Where(one => RunPeriods.Has(one.Name)).Select(judged.Find).OfType<JudgedMetric>())
+                       ranking.Where(one => RunPeriods.Has(one.Name)).Select(judged.Find).OfType<ComparedMetric>())
                    from set in among
                    let figure = judged.FigureOf(metric, set)
                    where figure is not null
@@ -150,9 +150,9 @@ public sealed record SetLoss(string Set, SetPlace Place, Contrast? BeatenBy);
 public sealed record WorstCase(
     string Set, string Metric, string Case, IntervalEstimate? Estimate, int HaltedRuns, int Runs)
 {
-    internal static WorstCase Of(SetInWorlds set, MetricDefinition metric)
+    internal static WorstCase Of(SetAcrossVariants set, MetricDefinition metric)
     {
-        SetThere worst = set.Worst;
+        VariantSetResult worst = set.Worst;
         return new WorstCase(set.Set, metric.Name, worst.World.Name, IntervalEstimate.Of(worst.Figure.Estimate, metric),
             worst.Broken.All, worst.Figure.Runs);
     }

@@ -74,7 +74,7 @@ internal sealed record SamplePeriods(string Set, string Condition)
     internal IntervalEstimate? In(string latency, Period period)
     {
         MetricDefinition metric = PeriodMetrics.In(latency, period);
-        Bounded[] values = [.. Measured.Select(run => CensoredValues.Find(run, metric.Name)).OfType<Bounded>()];
+        CensoredValue[] values = [.. Measured.Select(run => CensoredValues.Find(run, metric.Name)).OfType<CensoredValue>()];
         Estimate? median = EndlessQuantiles.Marked(Median.Of(values, metric.Unit), Measured, metric.Name);
         return IntervalEstimate.Of(median, metric);
     }
@@ -84,7 +84,7 @@ internal sealed record SamplePeriods(string Set, string Condition)
     {
         if (period is Period.After && LacksAfter) return null;
         MetricDefinition metric = PeriodMetrics.In(latency, period);
-        IEnumerable<Bounded> changes =
+        IEnumerable<CensoredValue> changes =
             from run in Measured
             let before = CensoredValues.Find(run, PeriodMetrics.In(latency, Period.Before).Name)
             let then = CensoredValues.Find(run, metric.Name)

@@ -20,8 +20,8 @@ internal sealed record SeedForecast(IReadOnlyList<Contrast[]> Rivals)
 
     /// <summary>Whether more seeds bear on a comparison. Rare halts would need hundreds.</summary>
     public static bool IsOpen(Contrast aim) =>
-        aim is { Verdict: Claim.Undecided, CannotDiffer: false, IsDueToSlowness: false }
-        && !(aim.Metric == WindowMetrics.Halted.Name && JudgedStudy.IsRare(aim.Higher + aim.Lower, aim.Pairs));
+        aim is { Verdict: VerdictKind.Undecided, CannotDiffer: false, IsDueToSlowness: false }
+        && !(aim.Metric == WindowMetrics.Halted.Name && StudyComparison.IsRare(aim.Higher + aim.Lower, aim.Pairs));
 
     private static int? Soonest(IEnumerable<Contrast> open) =>
         open.Min(aim => (int?)Math.Max(aim.Pairs + 1, aim.SeedsNeeded ?? SeedsNeeded.Most));

@@ -57,7 +57,7 @@ public sealed record VariedInputs(IReadOnlyList<string> Simulated, IReadOnlyList
 /// <param name="Reference">The baseline.</param>
 /// <param name="Assumed">The verdict with the scenario's own inputs.</param>
 /// <param name="Verdict">The verdict under the variant.</param>
-public sealed record EstimatedReversal(string Variant, string Set, string Reference, Claim Assumed, Claim Verdict);
+public sealed record EstimatedReversal(string Variant, string Set, string Reference, VerdictKind Assumed, VerdictKind Verdict);
 
 /// <summary>A variant that could not be planned, with the error.</summary>
 public sealed record SkippedVariant(string Variant, string Reason);
@@ -92,7 +92,7 @@ public sealed record SensitivityAnswer(string Metric, string Unit, string Set, s
             MostInfluential = answer.ByInfluence is [var first, ..] && answer.Matters(first) ? first.Key : null,
         };
 
-        VariantEffect Effect(AnswerThere there) => new(there.Name, there.Assumption, there.Instead,
+        VariantEffect Effect(VariantAnswer there) => new(there.Name, there.Assumption, there.Instead,
             IntervalEstimate.Of(there.Figure, metric), answer.Question.Baseline is null ? null : there.Claim)
         {
             Shift = IntervalEstimate.Of(there.Moved, metric),
@@ -112,7 +112,7 @@ public sealed record SensitivityAnswer(string Metric, string Unit, string Set, s
 /// <param name="Estimate">Set minus baseline, or the value of a single set; null if it was not measured.</param>
 /// <param name="Verdict">The verdict on the difference; null for a single set.</param>
 public sealed record VariantEffect(
-    string Name, string Assumption, string Alternative, IntervalEstimate? Estimate, Claim? Verdict)
+    string Name, string Assumption, string Alternative, IntervalEstimate? Estimate, VerdictKind? Verdict)
 {
     /// <summary>This variant's estimate minus the assumed model's, paired by seed.</summary>
     public IntervalEstimate? Shift { get; init; }
@@ -129,11 +129,11 @@ public sealed record VariantEffect(
     /// </summary>
     public bool MayReverse { get; init; }
 
-    /// <inheritdoc cref="Judged.IsUntested"/>
+    /// <inheritdoc cref="PairedVerdict.IsUntested"/>
     internal bool IsUntested { get; init; }
 
     /// <inheritdoc cref="Contrast.IsOfMostRuns"/>
     internal bool IsOfMostRuns { get; init; }
 
-    internal bool IsDecided => Verdict is not (null or Claim.NotMeasured or Claim.Incomplete or Claim.Undecided);
+    internal bool IsDecided => Verdict is not (null or VerdictKind.NotMeasured or VerdictKind.Incomplete or VerdictKind.Undecided);
 }

@@ -36,13 +36,13 @@ public sealed record ShareBreakEven(double Share, string Below, string Above, bo
 
     /// <summary>Follows the leader as the share rises. A lead counts once it exceeds the equivalence margin, as sets
     /// that surely halt differ only by noise.</summary>
-    private static IEnumerable<ShareBreakEven> Among(SetOfRuns[] sets, bool isAmongFlowGo)
+    private static IEnumerable<ShareBreakEven> Among(SetSample[] sets, bool isAmongFlowGo)
     {
         if (sets.MinBy(set => Mean(set, 0)) is not { } leader) yield break;
         double low = 0;
         foreach (double share in Grid)
         {
-            SetOfRuns best = sets.MinBy(set => Mean(set, share))!;
+            SetSample best = sets.MinBy(set => Mean(set, share))!;
             if (Mean(leader, share) - Mean(best, share) <= BreakEvenSearch.Margin) continue;
             double high = share;
             for (int i = 0; i < 40; i++)
@@ -51,7 +51,7 @@ public sealed record ShareBreakEven(double Share, string Below, string Above, bo
                 (low, high) = Mean(leader, middle) <= Mean(best, middle) ? (middle, high) : (low, middle);
             }
 
-            (SetOfRuns below, leader) = (leader, best);
+            (SetSample below, leader) = (leader, best);
             if (!Grid.Any(at => at < high && Mean(best, at) - Mean(below, at) > BreakEvenSearch.Margin)) continue;
             IEnumerable<double> tested = HaltRiskResult.Shares.Prepend(0);
             yield return new ShareBreakEven(high, below.Name, best.Name, isAmongFlowGo,
@@ -60,9 +60,9 @@ public sealed record ShareBreakEven(double Share, string Below, string Above, bo
         }
     }
 
-    private static double Mean(SetOfRuns set, double share) =>
+    private static double Mean(SetSample set, double share) =>
         set.Runs.Average(run => run.Risk!.At(share).Of(WindowMetrics.Downtime)!.Value);
 
-    private static bool Leads(SetOfRuns set, SetOfRuns other, double share) => Differences.Of(
+    private static bool Leads(SetSample set, SetSample other, double share) => Differences.Of(
         HaltEstimator.At(set, share), HaltEstimator.At(other, share), 0, WindowMetrics.Downtime, 0).Typical?.High < 0;
 }

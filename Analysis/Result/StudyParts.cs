@@ -152,7 +152,7 @@ public sealed record ArmRates(string Name, string Set, RateResult RunsWithDiverg
 /// <param name="SecondsToDetection">The Kaplan-Meier median; null without a divergence.</param>
 /// <param name="Censoring">Whether that median is only a bound.</param>
 public sealed record RoleRates(Role Role, RateResult Diverged, RateResult Exposed, IReadOnlyList<CaseRate> Cases,
-    double? SecondsToDetection, Bound Censoring)
+    double? SecondsToDetection, CensoringKind Censoring)
 {
     /// <summary>Distinct nodes that were stuck when the observation window closed; null if not stored.</summary>
     public RateResult? Stuck { get; init; }
@@ -166,7 +166,7 @@ public sealed record RoleRates(Role Role, RateResult Diverged, RateResult Expose
 
     internal static RoleRates Of(RoleDivergence role) => new(
         role.Role, RateResult.Of(role.Nodes), RateResult.Of(role.Exposed), [.. role.Kinds.Select(CaseRate.Of)],
-        IntervalEstimate.Finite(role.MedianTimeToDetection?.Value), role.MedianTimeToDetection?.Bound ?? Bound.None)
+        IntervalEstimate.Finite(role.MedianTimeToDetection?.Value), role.MedianTimeToDetection?.Bound ?? CensoringKind.None)
     {
         Stuck = role.Stuck is { } stuck ? RateResult.Of(stuck) : null,
         ByConstruction = role.ByConstruction,

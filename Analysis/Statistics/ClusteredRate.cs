@@ -62,17 +62,17 @@ internal static class KaplanMeier
 {
     /// <summary>The median; if the survival curve stays above one half, the longest time as a lower bound.</summary>
     /// <param name="times">At least one; censored ones are lower bounds.</param>
-    public static Bounded Median(IReadOnlyList<Bounded> times)
+    public static CensoredValue Median(IReadOnlyList<CensoredValue> times)
     {
-        Bounded[] ordered = [.. times.OrderBy(time => time.Value).ThenBy(time => time.Bound != Bound.None)];
+        CensoredValue[] ordered = [.. times.OrderBy(time => time.Value).ThenBy(time => time.Bound != CensoringKind.None)];
         double survival = 1;
         for (int i = 0; i < ordered.Length; i++)
         {
-            if (ordered[i].Bound != Bound.None) continue;
+            if (ordered[i].Bound != CensoringKind.None) continue;
             survival *= 1 - 1.0 / (ordered.Length - i);
             if (survival <= 0.5 + Estimate.Rounding) return ordered[i];
         }
 
-        return new Bounded(ordered[^1].Value, Bound.AtLeast);
+        return new CensoredValue(ordered[^1].Value, CensoringKind.AtLeast);
     }
 }

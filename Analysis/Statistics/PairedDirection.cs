@@ -10,14 +10,14 @@ internal enum PairedDirection
 internal static class PairedDirections
 {
     /// <summary>The direction in which a verdict ranks a set; null if it ranks neither set.</summary>
-    public static PairedDirection? AsDirection(this Claim verdict)
+    public static PairedDirection? AsDirection(this VerdictKind verdict)
     {
-        if (verdict is Claim.Better) return PairedDirection.Ahead;
-        return verdict is Claim.Worse ? PairedDirection.Behind : null;
+        if (verdict is VerdictKind.Better) return PairedDirection.Ahead;
+        return verdict is VerdictKind.Worse ? PairedDirection.Behind : null;
     }
 
-    public static Claim AsVerdict(this PairedDirection direction) =>
-        direction is PairedDirection.Ahead ? Claim.Better : Claim.Worse;
+    public static VerdictKind AsVerdict(this PairedDirection direction) =>
+        direction is PairedDirection.Ahead ? VerdictKind.Better : VerdictKind.Worse;
 
     public static PairedDirection Opposite(this PairedDirection direction) =>
         direction is PairedDirection.Ahead ? PairedDirection.Behind : PairedDirection.Ahead;

@@ -10,7 +10,7 @@ internal static class HopText
     /// <summary>The hop counts of a view's proposal and its slowest path; nothing for direct delivery.</summary>
     public static IEnumerable<string> Of(ViewFacts facts)
     {
-        (int Node, Way Way)[] reached =
+        (int Node, MessageDelivery Way)[] reached =
         [
             .. facts.Members.Select(node => (node, facts[node].Proposal))
                 .Where(member => member.Proposal is { Path: not null, Latency: not null }),
@@ -21,7 +21,7 @@ internal static class HopText
         int announced = reached.Count(member => member.Way.Path!.IsAnnounced);
         yield return $"Gossip delivers the proposal to {string.Join(", ", counts)}"
             + (announced == 0 ? "." : $"; {Count(announced, "node")} only after an announcement (IHAVE).");
-        (int last, Way slowest) = reached.MaxBy(member => member.Way.Latency!.Value.Nanoseconds);
+        (int last, MessageDelivery slowest) = reached.MaxBy(member => member.Way.Latency!.Value.Nanoseconds);
         yield return $"It reaches {facts.Directory.Name(last)} last, {Of(slowest.Path!, facts.Directory)}.";
     }
 

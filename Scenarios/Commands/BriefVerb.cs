@@ -36,7 +36,7 @@ internal static class BriefVerb
         };
         Option<string> strategy = new("--strategy")
         {
-            Description = $"The upgrade strategy: {string.Join(", ", Playbook.All.Select(one => one.Name))}.",
+            Description = $"The upgrade strategy: {string.Join(", ", StrategyRunbook.All.Select(one => one.Name))}.",
             Required = true,
         };
         Option<string> window = new("--window")
@@ -116,7 +116,7 @@ internal static class BriefVerb
             Description = "Seeds for the upgrade as planned; each variant uses half as many. With hcu, the "
                 + "comparison of procedures uses as many, and at least 4 (default: 10).",
         };
-        MakingOptions making = new();
+        SimulationOptions making = new();
         Command verb = new("brief", """
             Write an upgrade runbook for node operators, from your node list.
             Simulates the upgrade, and reports its impact and what to check beforehand. With hcu, it compares
@@ -133,7 +133,7 @@ internal static class BriefVerb
             RttMatrix regions = parsed.GetValue(rtt) is { } table
                 ? RttMatrix.Read(InputFile.Read(table, table, problem => new ScenarioException(problem)))
                 : RttMatrix.Aws;
-            BriefOrder order = new(Inventory.Read(list, parsed.GetRequiredValue(to), regions, parsed.GetValue(from)),
+            RunbookRequest order = new(Inventory.Read(list, parsed.GetRequiredValue(to), regions, parsed.GetValue(from)),
                 PlaybookOf(parsed.GetRequiredValue(strategy)), WindowOf(parsed.GetRequiredValue(window)),
                 Clock.Read(at.Name, parsed.GetValue(at)), null, ProfileOf(parsed.GetRequiredValue(profile)),
                 (int)CommandLine.Number("--seeds", parsed.GetValue(seeds), 1, 1000, 10));
@@ -202,21 +202,21 @@ internal static class BriefVerb
         _ => throw new ScenarioException($"{option}: '{typed}' is neither on nor off"),
     };
 
-    private static Playbook PlaybookOf(string name) =>
-        Playbook.All.FirstOrDefault(one => one.Name == name)
+    private static StrategyRunbook PlaybookOf(string name) =>
+        StrategyRunbook.All.FirstOrDefault(one => one.Name == name)
             ?? throw new ScenarioException($"--strategy: unknown strategy '{name}'; "
-                + Nearest.Allowed(name, [.. Playbook.All.Select(one => one.Name)]));
+                + Suggestions.Allowed(name, [.. StrategyRunbook.All.Select(one => one.Name)]));
 
-    private static VerifierTiming TimingOf(BriefOrder order, string name)
+    private static VerifierTiming TimingOf(RunbookRequest order, string name)
     {
         if (order.Playbook is not ByHeight) throw new ScenarioException("--procedure requires --strategy hcu");
         IReadOnlyList<VerifierTiming> all = VerifierTiming.Candidates(order);
-        return all.FirstOrDefault(one => Nearest.IsSame(one.Name, name))
+        return all.FirstOrDefault(one => Suggestions.IsSame(one.Name, name))
             ?? throw new ScenarioException($"--procedure: unknown procedure '{name}'; "
-                + Nearest.Allowed(name, [.. all.Select(one => one.Name)]));
+                + Suggestions.Allowed(name, [.. all.Select(one => one.Name)]));
     }
 
-    private static long VersionOf(BriefOrder order, string text)
+    private static long VersionOf(RunbookRequest order, string text)
     {
         if (order.Playbook is not ByProtocolVersion)
             throw new ScenarioException("--protocol-version requires --strategy protocol-version");
@@ -234,11 +234,11 @@ internal static class BriefVerb
         return usable.Contains(name)
             ? name
             : throw new ScenarioException(
-                $"--profile: '{name}' is not a built-in profile with all five roles; {Nearest.Allowed(name, usable)}");
+                $"--profile: '{name}' is not a built-in profile with all five roles; {Suggestions.Allowed(name, usable)}");
     }
 
     /// <summary>The epoch in which the upgrade takes place; null if not given.</summary>
-    private static EpochAhead? EpochOf(BriefOrder order, DateTime? end, string? snapshot)
+    private static EpochAhead? EpochOf(RunbookRequest order, DateTime? end, string? snapshot)
     {
         if (end is null && snapshot is null) return null;
         if (end is not null && snapshot is not null)
@@ -253,12 +253,12 @@ internal static class BriefVerb
                 + "epoch in which the upgrade takes place");
     }
 
-    private static SimDuration LoadingOf(BriefOrder order, string text) => order.Playbook is ByHeight
+    private static SimDuration LoadingOf(RunbookRequest order, string text) => order.Playbook is ByHeight
         ? throw new ScenarioException("--load-state does not apply to --strategy hcu, whose runbook gives the downtime "
             + "with and without a ledger service; remove it")
         : DurationOf("--load-state", text, "1s", "1h");
 
-    private static long BugShareOf(BriefOrder order, string text)
+    private static long BugShareOf(RunbookRequest order, string text)
     {
         if (NodeByNode.TimesOf(order) is null)
             throw new ScenarioException("--find-share sets the soak of execution nodes, so it requires --strategy "

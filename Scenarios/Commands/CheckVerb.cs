@@ -18,7 +18,7 @@ internal static class CheckVerb
             Description = "A scenario file. Its baseline file is next to it, with the extension .baseline.",
         };
         SelectionOptions which = new();
-        MakingOptions making = new();
+        SimulationOptions making = new();
         Option<string?> accept = new("--accept")
         {
             Description = "Save the current results as the baseline, with this reason.",

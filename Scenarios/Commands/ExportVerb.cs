@@ -25,7 +25,7 @@ internal static class ExportVerb
         Argument<string> format = new("FORMAT") { Description = $"One of {string.Join(", ", Formats)}." };
         format.CompletionSources.Add(Formats);
         SelectionOptions which = new();
-        MakingOptions making = new();
+        SimulationOptions making = new();
         Option<string?> to = new("--to")
         {
             Description = "The output path (default: the folder FILE-parquet, FILE.openmetrics or FILE.pftrace).",
@@ -63,7 +63,7 @@ internal static class ExportVerb
             string wanted = parsed.GetRequiredValue(format);
             if (!Formats.Contains(wanted))
                 throw new ScenarioException(
-                    $"export: unknown format '{wanted}'; {Nearest.Allowed(wanted, Formats)}");
+                    $"export: unknown format '{wanted}'; {Suggestions.Allowed(wanted, Formats)}");
             string scenarios = parsed.GetRequiredValue(which.File);
             string name = Path.GetFileNameWithoutExtension(scenarios);
             string ending = wanted switch

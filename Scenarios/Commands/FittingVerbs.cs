@@ -37,7 +37,7 @@ internal static class FittingVerbs
             Description = "Known gains of the block-time controller, as in KP=2,KI=0.6,KD=3, or 'profile'. Others are "
                 + "unknown.",
         };
-        MakingOptions making = new();
+        SimulationOptions making = new();
         Command verb = new("fit", """
             Calibrate a profile to a real network's block headers, metrics and ping times.
             Simulates each candidate model, reports which assumptions the data confirm, contradict or leave
@@ -85,7 +85,7 @@ internal static class FittingVerbs
         {
             Description = "Number of seeds (default: 3, or 8 with --flags, which a verdict needs).",
         };
-        MakingOptions making = new();
+        SimulationOptions making = new();
         Command verb = new("relive", """
             Re-simulate a real network's history from its block headers, with other flags too.
             Infers which nodes were offline and which leaders were late, and writes a scenario file that you can
@@ -102,7 +102,7 @@ internal static class FittingVerbs
             RunOptions options = making.Of(
                 parsed, Path.Combine(folder, $"{name}-relived.yaml"), new Selection(null, null, null));
             string? other = parsed.GetValue(flags);
-            if (other is not null) Flags.Shape.Check(new YamlScalar(new Place(flags.Name, 1, 1), other, true));
+            if (other is not null) Flags.Shape.Check(new YamlScalar(new SourcePosition(flags.Name, 1, 1), other, true));
             string named = ProfileName.IsPath(given) ? Path.GetRelativePath(folder, given).Replace('\\', '/') : given;
             using Interruption interruption = new();
             string command = CommandLine.AsTyped(parsed);
@@ -118,5 +118,5 @@ internal static class FittingVerbs
         : Profile.BuiltIn.Contains(name)
             ? InputFile.BuiltIn("Profiles", $"{name}.yaml")
             : throw new ScenarioException(
-                $"--profile: '{name}' is not a profile; {Nearest.Allowed(name, Profile.BuiltIn)}");
+                $"--profile: '{name}' is not a profile; {Suggestions.Allowed(name, Profile.BuiltIn)}");
 }

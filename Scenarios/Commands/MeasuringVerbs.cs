@@ -46,7 +46,7 @@ internal static class MeasuringVerbs
     {
         Argument<string> file = new("FILE") { Description = "A scenario file with several hundred seeds." };
         SelectionOptions which = new();
-        MakingOptions making = new();
+        SimulationOptions making = new();
         Option<string?> studies = new("--studies") { Description = "Studies to draw per scenario (default: 200)." };
         Option<string?> seeds = new("--seeds") { Description = "Seeds per study (default: 60)." };
         Command verb = new("audit", """
@@ -72,7 +72,7 @@ internal static class MeasuringVerbs
     public static Command Robustness(TextWriter output, TextWriter error, int? columns)
     {
         SelectionOptions which = new();
-        MakingOptions making = new();
+        SimulationOptions making = new();
         JsonOutput json = new();
         Command verb = new("robustness", """
             Find each parameter set's worst case over all conditions and assumptions.
@@ -97,7 +97,7 @@ internal static class MeasuringVerbs
     public static Command Sensitivity(TextWriter output, TextWriter error, int? columns)
     {
         SelectionOptions which = new();
-        MakingOptions making = new();
+        SimulationOptions making = new();
         JsonOutput json = new();
         Option<bool> estimate = new("--estimate")
         {

@@ -66,7 +66,7 @@ internal static class RecoverVerb
         {
             Description = "Seeds per simulated minimum view duration (default: 3).",
         };
-        MakingOptions making = new();
+        SimulationOptions making = new();
         Command verb = new("recover", """
             Write a runbook for recovering from epoch fallback mode (EFM).
             Says what to submit, by when, and how to retry after a missed deadline or a rejection. Also says
@@ -79,7 +79,7 @@ internal static class RecoverVerb
         };
         verb.SetAction(parsed =>
         {
-            RecoverOrder order = new RecoverInput
+            RecoveryRequest order = new RecoverInput
             {
                 Snapshot = parsed.GetValue(snapshot),
                 Profile = parsed.GetValue(profile),

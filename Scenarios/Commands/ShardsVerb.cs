@@ -19,7 +19,7 @@ internal static class ShardsVerb
         Argument<string> what = new("WHAT") { Description = $"One of {string.Join(", ", Words)}." };
         what.CompletionSources.Add(Words);
         SelectionOptions which = new();
-        MakingOptions making = new();
+        SimulationOptions making = new();
         Option<string?> parts = new("--parts")
         {
             Description = "Number of shards (default: about five minutes of work each, at least one run).",
@@ -42,7 +42,7 @@ internal static class ShardsVerb
         {
             string wanted = parsed.GetRequiredValue(what);
             if (!Words.Contains(wanted))
-                throw new ScenarioException($"shards: unknown action '{wanted}'; {Nearest.Allowed(wanted, Words)}");
+                throw new ScenarioException($"shards: unknown action '{wanted}'; {Suggestions.Allowed(wanted, Words)}");
             RunOptions options = making.Read(parsed, which);
             ShardedStudy study = new(options, parsed.GetValue(parts) is { } count
                 ? (int)CommandLine.Number(parts.Name, count, 1, Shard.Most, 0)

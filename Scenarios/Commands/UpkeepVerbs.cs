@@ -10,7 +10,7 @@ internal static class UpkeepVerbs
     /// <summary>The <c>records</c> command: lists or prunes cached runs.</summary>
     public static Command Records(TextWriter output, TextWriter error)
     {
-        Option<string> results = MakingOptions.ResultsOption();
+        Option<string> results = SimulationOptions.ResultsOption();
         Option<bool> prune = new("--prune")
         {
             Description = "Delete the cached runs of other builds, unless used within the last day.",
@@ -52,7 +52,7 @@ internal static class UpkeepVerbs
         {
             Description = "The zip file to write (default: FILE.zip in the current folder).",
         };
-        Option<string> results = MakingOptions.ResultsOption();
+        Option<string> results = SimulationOptions.ResultsOption();
         Command verb = new("pack", """
             Bundle a scenario file and its cached runs in a zip file, to share them.
             Includes the files that the scenario refers to, and its baseline file.

@@ -16,9 +16,9 @@ internal sealed class KeysPage
         """);
 
     private readonly YamlMapping sections = Profile.Read(InputFile.BuiltIn("Profiles", "mainnet-2025.yaml")).World;
-    private readonly Dictionary<Shape, string> headings = [];
+    private readonly Dictionary<YamlShape, string> headings = [];
     private readonly Dictionary<Field, string> told = [];
-    private readonly HashSet<Shape> written = [];
+    private readonly HashSet<YamlShape> written = [];
 
     /// <summary>The default of a key in a study, and that of a study's key in other scenarios.</summary>
     private readonly Dictionary<Field, string> otherDefaults = StudyDefaults.All
@@ -58,7 +58,7 @@ internal sealed class KeysPage
     private static string[] ProfileRow(string profile)
     {
         YamlMapping file = (YamlMapping)YamlText.Parse(InputFile.BuiltIn("Profiles", $"{profile}.yaml"));
-        YamlMapping nodes = (YamlMapping)file.Find(WorldFormat.Nodes.Key)!;
+        YamlMapping nodes = (YamlMapping)file.Find(ModelFormat.Nodes.Key)!;
         return
         [
             $"[{profile}](../../Scenarios/Profiles/{profile}.yaml)",
@@ -70,7 +70,7 @@ internal sealed class KeysPage
     /// <summary>
     /// Assigns headings recursively: a section's key path, or its own name if several keys lead to it.
     /// </summary>
-    private void Name(Shape section, string path)
+    private void Name(YamlShape section, string path)
     {
         string own = Capital(section.Expected);
         if (!headings.TryAdd(section, path.Length == 0 ? own : path))
@@ -81,7 +81,7 @@ internal sealed class KeysPage
 
         foreach (Field field in section.Fields.Where(field => IsHome(section, field)))
         {
-            foreach (Shape inner in Sections(field.Shape))
+            foreach (YamlShape inner in Sections(field.Shape))
             {
                 Name(inner, section == ScenarioFormat.File ? ""
                     : path.Length == 0 ? field.Key : $"{path}.{field.Key}");
@@ -89,7 +89,7 @@ internal sealed class KeysPage
         }
     }
 
-    private void Write(Shape section, YamlNode? profile)
+    private void Write(YamlShape section, YamlNode? profile)
     {
         string heading = headings[section];
         page.Heading(heading);
@@ -102,7 +102,7 @@ internal sealed class KeysPage
         foreach (Field field in fresh) told[field] = heading;
         foreach (Field field in fresh.Where(field => IsHome(section, field)))
         {
-            foreach (Shape inner in Sections(field.Shape))
+            foreach (YamlShape inner in Sections(field.Shape))
             {
                 if (written.Add(inner))
                     Write(inner, section == ScenarioFormat.File ? sections : Under(profile, field));
@@ -114,8 +114,8 @@ internal sealed class KeysPage
     /// Whether to document a key's nested keys under this section. Some keys that a set or condition overrides are
     /// documented only under the scenario.
     /// </summary>
-    private static bool IsHome(Shape section, Field field) =>
-        (section != SetFormat.Section && section != OtherWorldFormat.Section)
+    private static bool IsHome(YamlShape section, Field field) =>
+        (section != SetFormat.Section && section != VariantFormat.Section)
         || field.Key is not ("state" or "upgrade" or "upgrade-study" or "outages" or "faults" or "liars");
 
     /// <summary>Keys that differ only in their names, such as one for each role, share a row.</summary>
@@ -153,9 +153,9 @@ internal sealed class KeysPage
         return [key, Types.Shortened(Value(field.Shape)), usual, meaning];
     }
 
-    private string Value(Shape shape)
+    private string Value(YamlShape shape)
     {
-        Shape[] sections = [.. Sections(shape)];
+        YamlShape[] sections = [.. Sections(shape)];
         if (sections.Length == 0)
             return shape.Expected is "a metric" ? "[a metric](metrics.md)" : shape.Allowed;
         string links = string.Join(", ", sections.Select(section => Link(headings[section])));
@@ -166,7 +166,7 @@ internal sealed class KeysPage
     private static YamlNode? Under(YamlNode? profile, Field field) => (profile as YamlMapping)?.Find(field.Key);
 
     /// <summary>The sections that a value of this shape may contain, looking inside wrappers such as lists.</summary>
-    private static IEnumerable<Shape> Sections(Shape shape) =>
+    private static IEnumerable<YamlShape> Sections(YamlShape shape) =>
         shape.Fields.Count > 0 ? [shape] : shape.Inner.SelectMany(Sections).Distinct();
 
     private static string Link(string heading) => $"[{heading}]({Page.Anchor(heading)})";

@@ -14,12 +14,12 @@ internal static partial class MetricFamilies
     private static readonly Dictionary<RejoinClass, MetricDefinition> Starts =
         Enum.GetValues<RejoinClass>().ToDictionary(of => of, of => new ClassMetrics(of).Starts);
 
-    private static readonly Dictionary<Unfinished, string> UnfinishedWords = new()
+    private static readonly Dictionary<CensoringPolicy, string> UnfinishedWords = new()
     {
-        [Unfinished.UpToTheEnd] = "counted",
-        [Unfinished.Overdue] = "overdue",
-        [Unfinished.Longer] = "censored",
-        [Unfinished.Failed] = "failed",
+        [CensoringPolicy.UpToTheEnd] = "counted",
+        [CensoringPolicy.Overdue] = "overdue",
+        [CensoringPolicy.Longer] = "censored",
+        [CensoringPolicy.Failed] = "failed",
     };
 
     /// <summary>The word for each treatment of unfinished work, and its meaning.</summary>
@@ -119,8 +119,8 @@ internal static partial class MetricFamilies
     private static string[] Row(string names, MetricDefinition metric, string? margins = null) =>
     [
         names, metric.Unit, metric.Meaning,
-        metric.Unfinished == Unfinished.Nothing ? "" : UnfinishedWords[metric.Unfinished],
-        metric.Criterion.Good is Good.Zero ? "nearer 0" : Strings.NameOf(metric.Criterion.Good),
+        metric.Unfinished == CensoringPolicy.Nothing ? "" : UnfinishedWords[metric.Unfinished],
+        metric.Criterion.Good is PreferredDirection.Zero ? "nearer 0" : Strings.NameOf(metric.Criterion.Good),
         margins ?? MarginOf(metric), metric.FlowGo is { } flowGo ? $"`{flowGo}`" : "",
     ];
 

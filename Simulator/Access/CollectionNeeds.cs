@@ -12,14 +12,14 @@ namespace FlowSim.Access;
 /// </remarks>
 /// <param name="interval">The interval between requests; zero requests everything at once.</param>
 /// <param name="fetcher">Sends and retries the requests.</param>
-internal sealed class CollectionNeeds(SimDuration interval, Luck.Purpose chance, CollectionFetcher fetcher)
+internal sealed class CollectionNeeds(SimDuration interval, KeyedRandom.Purpose chance, CollectionFetcher fetcher)
 {
     /// <summary>Maximum collections per request (requester/engine.go: batch threshold).</summary>
     private const int MostPerRequest = 32;
 
     private readonly SimDuration phase = interval == SimDuration.Zero
         ? SimDuration.Zero
-        : new SimDuration(Luck.Below(chance.Draw(0), interval.Nanoseconds));
+        : new SimDuration(KeyedRandom.Below(chance.Draw(0), interval.Nanoseconds));
 
     private readonly List<Guarantee> needed = [];
     private readonly List<Guarantee> asked = [];
@@ -53,14 +53,14 @@ internal sealed class CollectionNeeds(SimDuration interval, Luck.Purpose chance,
     private void AskOne(SimTime now, Effects into)
     {
         ulong draw = chance.Draw(unchecked((ulong)now.Nanoseconds));
-        IReadOnlyList<NodeId> guarantors = needed[(int)Luck.Below(draw, needed.Count)].Guarantors;
+        IReadOnlyList<NodeId> guarantors = needed[(int)KeyedRandom.Below(draw, needed.Count)].Guarantors;
         if (guarantors.Count == 0)
         {
             needed.RemoveAll(guarantee => guarantee.Guarantors.Count == 0);
             return;
         }
 
-        NodeId one = guarantors[(int)Luck.Below(Mix64.Then(draw, 1), guarantors.Count)];
+        NodeId one = guarantors[(int)KeyedRandom.Below(Mix64.Then(draw, 1), guarantors.Count)];
         int kept = 0;
         for (int i = 0; i < needed.Count; i++)
         {

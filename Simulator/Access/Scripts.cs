@@ -10,7 +10,7 @@ namespace FlowSim.Access;
 /// block are on chain.
 /// </remarks>
 /// <param name="isUnreachable">Whether a call to a node fails at once, rather than at its timeout.</param>
-internal sealed class Scripts(AccessSpec spec, Luck.Purpose chance, Predicate<NodeId> isUnreachable)
+internal sealed class Scripts(AccessSpec spec, KeyedRandom.Purpose chance, Predicate<NodeId> isUnreachable)
 {
     private readonly Dictionary<ulong, Open> open = [];
     private readonly Queue<Open> waiting = new();
@@ -57,7 +57,7 @@ internal sealed class Scripts(AccessSpec spec, Luck.Purpose chance, Predicate<No
         int count = last.Executors.Count;
         for (int tried = last.Attempt; tried < int.Min(spec.MostNodes, count); tried++)
         {
-            int first = (int)Luck.Below(chance.Draw(last.Call), count);
+            int first = (int)KeyedRandom.Below(chance.Draw(last.Call), count);
             NodeId executor = last.Executors[(first + tried) % count];
             if (isUnreachable(executor)) continue;
             Open next = last with { Attempt = tried + 1, Until = now + spec.ScriptPatience };

@@ -5,7 +5,7 @@ namespace FlowSim.Access;
 /// <summary>Submits each transaction to a collection node, and fails over to the next on an error.</summary>
 /// <remarks>flow-go access/rpc/backend: a few random cluster members, tried in turn, with no later retry.</remarks>
 /// <param name="isUnreachable">Whether a call to a node fails at once, rather than at its timeout.</param>
-internal sealed class Submissions(AccessSpec spec, Luck.Purpose chance, Predicate<NodeId> isUnreachable)
+internal sealed class Submissions(AccessSpec spec, KeyedRandom.Purpose chance, Predicate<NodeId> isUnreachable)
 {
     private readonly Dictionary<TransactionId, Open> open = [];
     private readonly Queue<Open> waiting = new();
@@ -59,12 +59,12 @@ internal sealed class Submissions(AccessSpec spec, Luck.Purpose chance, Predicat
     /// <summary>Picks the cluster members to submit the transaction to, distinct and in random order.</summary>
     private List<NodeId> Chosen(Transaction transaction, IReadOnlyList<NodeId> cluster)
     {
-        Luck.Purpose draws = chance.About(transaction.Id.Value);
+        KeyedRandom.Purpose draws = chance.About(transaction.Id.Value);
         List<NodeId> left = [.. cluster];
         List<NodeId> chosen = [];
         while (left.Count > 0 && chosen.Count < spec.MostNodes)
         {
-            int place = (int)Luck.Below(draws.Draw((ulong)chosen.Count), left.Count);
+            int place = (int)KeyedRandom.Below(draws.Draw((ulong)chosen.Count), left.Count);
             chosen.Add(left[place]);
             left.RemoveAt(place);
         }

@@ -82,20 +82,20 @@ internal readonly record struct Behaviour(ulong Key, long SensitivityPerBillion)
     /// does.</summary>
     /// <param name="chance">The random draws that select the affected chunks.</param>
     /// <param name="content">What the chunk executes.</param>
-    public bool Differs(Luck.Purpose chance, ulong content) => Terms is { } terms
+    public bool Differs(KeyedRandom.Purpose chance, ulong content) => Terms is { } terms
         ? terms.Rest.Differs(chance, content) || terms.Last.Differs(chance, content)
         : Key != 0 && SensitivityPerBillion > 0
-            && Luck.Below(chance.Draw(Key, content), Billion) < SensitivityPerBillion;
+            && KeyedRandom.Below(chance.Draw(Key, content), Billion) < SensitivityPerBillion;
 
     /// <summary>The state after a chunk.</summary>
     /// <param name="chance">The random draws that select the affected chunks.</param>
     /// <param name="start">The state before.</param>
     /// <param name="content">What the chunk executes.</param>
-    public Commitment Execute(Luck.Purpose chance, Commitment start, ulong content) =>
+    public Commitment Execute(KeyedRandom.Purpose chance, Commitment start, ulong content) =>
         Outcome(chance, start, content).End;
 
     /// <summary>The chunk's end state, events and registers.</summary>
-    public ChunkOutcome Outcome(Luck.Purpose chance, Commitment start, ulong content)
+    public ChunkOutcome Outcome(KeyedRandom.Purpose chance, Commitment start, ulong content)
     {
         ChunkOutcome before = Terms?.Rest.Outcome(chance, start, content)
             ?? new ChunkOutcome(new Commitment(Mix64.Then(Mix64.Then(36, start.Value), content)));

@@ -90,7 +90,7 @@ public abstract partial record Message
 
         /// <summary>A collection guarantee, pushed to a consensus node and never resent (engine/collection/pusher).
         /// </summary>
-        public sealed record Pledge(Guarantee Guarantee) : Pipeline
+        public sealed record GuaranteeMessage(Guarantee Guarantee) : Pipeline
         {
             public override MessageKind Kind => MessageKind.Pledge;
 

@@ -15,7 +15,7 @@ namespace FlowSim.Epochs;
 /// <param name="chance">Picks the execution nodes.</param>
 /// <param name="access">The node's access nodes; null if the caller has already reached one.</param>
 internal sealed class ContractQuestion(
-    Backoff backoff, SimDuration patience, Luck.Purpose chance, AccessClients? access = null)
+    Backoff backoff, SimDuration patience, KeyedRandom.Purpose chance, AccessClients? access = null)
 {
     private const int NodesPerAttempt = 3;
 
@@ -102,7 +102,7 @@ internal sealed class ContractQuestion(
     private void Ask(SimTime now, Effects into)
     {
         nonce = chance.Draw(block.Value, ++questions);
-        int pick = (int)Luck.Below(chance.Draw(nonce, 1), untried.Count);
+        int pick = (int)KeyedRandom.Below(chance.Draw(nonce, 1), untried.Count);
         into.Send(untried[pick], new Message.Pipeline.ContractQuery(block, nonce));
         untried.RemoveAt(pick);
         (tried, isAsked, Deadline) = (tried + 1, true, now + SimDuration.Min(patience, RequestTimeout));

@@ -9,7 +9,7 @@ internal sealed class DkgRun
 {
     private readonly DkgSpec spec;
     private readonly IContractReader contracts;
-    private readonly Luck.Purpose chance;
+    private readonly KeyedRandom.Purpose chance;
     private readonly JointFeldman feldman;
     private readonly DkgSchedule schedule;
     private readonly Whiteboard whiteboard;
@@ -26,7 +26,7 @@ internal sealed class DkgRun
     /// <param name="head">The finalized block at which it begins, in the setup phase.</param>
     /// <param name="secret">Represents the node's secret.</param>
     /// <param name="access">The node's access nodes for this DKG.</param>
-    public DkgRun(SimTime now, NodeId self, DkgSpec spec, IContractReader contracts, Head head, Luck.Purpose draws,
+    public DkgRun(SimTime now, NodeId self, DkgSpec spec, IContractReader contracts, Head head, KeyedRandom.Purpose draws,
         ulong secret, AccessClients access)
     {
         (this.spec, this.contracts, Access) = (spec, contracts, access);

@@ -6,7 +6,7 @@ namespace FlowSim.Executing;
 /// <summary>An execution node's database in place, which its next process takes over.</summary>
 /// <remarks>Nothing is pruned while sealing is halted, so a copy per restart would take quadratic time. Only a backup,
 /// clone or repair makes one.</remarks>
-internal sealed class OpenDatabase(ExecutionArchive archive, Seal lastSeal) : IMendable, IExecutionDatabase
+internal sealed class OpenDatabase(ExecutionArchive archive, Seal lastSeal) : IRepairable, IExecutionDatabase
 {
     public ExecutionArchive Archive => archive;
 

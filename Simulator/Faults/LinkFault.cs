@@ -33,7 +33,7 @@ internal abstract record LinkFault(Window During, NodeSet Senders, NodeSet Recei
 
     /// <summary>Applies the fault to an exposed message.</summary>
     /// <param name="copies">Its arrival times after the preceding faults.</param>
-    public abstract Copies Strike(in Exposed message, Copies copies);
+    public abstract Copies Strike(in LinkFaultInput message, Copies copies);
 
     /// <summary>Message loss: a whole message of any size is sent again after the retransmission timeout.</summary>
     /// <remarks>Flow runs over TCP, so loss appears as delay. Each attempt has the same loss probability.</remarks>
@@ -57,7 +57,7 @@ internal abstract record LinkFault(Window During, NodeSet Senders, NodeSet Recei
         /// <summary>
         /// Delays a message by one timeout per lost attempt: first 1.5 round trips (at least 200 ms), then doubling.
         /// </summary>
-        public override Copies Strike(in Exposed message, Copies copies)
+        public override Copies Strike(in LinkFaultInput message, Copies copies)
         {
             SimTime arrival = copies.First;
             SimDuration wait = SimDuration.Max(TcpTransfer.LeastTimeout, message.RoundTrip.Times(3, 2));
@@ -98,7 +98,7 @@ internal abstract record LinkFault(Window During, NodeSet Senders, NodeSet Recei
             ChancePerMillion = Certain - ((Certain - ChancePerMillion) * (Certain - other.ChancePerMillion) / Certain),
         };
 
-        public override Copies Strike(in Exposed message, Copies copies) => copies with
+        public override Copies Strike(in LinkFaultInput message, Copies copies) => copies with
         {
             First = TcpTransfer.DelayOf(message, ChancePerMillion) is { } delay ? copies.First + delay : SimTime.Never,
         };
@@ -119,7 +119,7 @@ internal abstract record LinkFault(Window During, NodeSet Senders, NodeSet Recei
 
         internal override string Label => Name;
 
-        public override Copies Strike(in Exposed message, Copies copies) => copies with { First = SimTime.Never };
+        public override Copies Strike(in LinkFaultInput message, Copies copies) => copies with { First = SimTime.Never };
     }
 
     /// <summary>Messages take longer.</summary>
@@ -147,7 +147,7 @@ internal abstract record LinkFault(Window During, NodeSet Senders, NodeSet Recei
             return Extra == SimDuration.Zero ? scaled : Invariant($"{scaled} plus {Extra.TotalSeconds:0.###} s");
         }
 
-        public override Copies Strike(in Exposed message, Copies copies) =>
+        public override Copies Strike(in LinkFaultInput message, Copies copies) =>
             copies with { First = message.Departure + Slowed(copies.First - message.Departure) };
 
         internal SimDuration Slowed(SimDuration latency) => latency.Times(FactorPerMillion, Unchanged) + Extra;
@@ -168,7 +168,7 @@ internal abstract record LinkFault(Window During, NodeSet Senders, NodeSet Recei
 
         private protected override string DescribeDelivery(Func<double, string> percent) => "may arrive twice";
 
-        public override Copies Strike(in Exposed message, Copies copies) =>
+        public override Copies Strike(in LinkFaultInput message, Copies copies) =>
             message.Happens(0, ChancePerMillion) ? copies with { Second = copies.First + After } : copies;
     }
 }
@@ -182,7 +182,7 @@ internal readonly record struct Copies(SimTime First, SimTime Second);
 /// <param name="Departure">When it leaves its sender.</param>
 /// <param name="Latency">How long it takes without any fault.</param>
 /// <param name="Chance">The random draws for this message and kind of fault.</param>
-internal readonly record struct Exposed(SimTime Departure, SimDuration Latency, Luck.Purpose Chance)
+internal readonly record struct LinkFaultInput(SimTime Departure, SimDuration Latency, KeyedRandom.Purpose Chance)
 {
     /// <summary>The message's size.</summary>
     internal long Bytes { get; init; }
@@ -196,5 +196,5 @@ internal readonly record struct Exposed(SimTime Departure, SimDuration Latency, 
     /// <param name="attempt">The trial's index for this message.</param>
     /// <param name="chancePerMillion">Its probability, in millionths.</param>
     public bool Happens(ulong attempt, long chancePerMillion) =>
-        Luck.Below(Chance.Draw(attempt), 1_000_000) < chancePerMillion;
+        KeyedRandom.Below(Chance.Draw(attempt), 1_000_000) < chancePerMillion;
 }

@@ -33,7 +33,7 @@ internal struct TcpTransfer
     // adds 0.6 packets. These three were fitted to the open-window rows of Scenarios/Data/tcp-delivery.csv.
     private const long LeastWindowScale = 770, MostWindowScale = 1_430, Growth = 600;
 
-    private readonly Luck.Purpose luck;
+    private readonly KeyedRandom.Purpose luck;
     private readonly long chancePerMillion;
     private readonly ulong losingDraws;
     private readonly SimDuration roundTrip;
@@ -43,7 +43,7 @@ internal struct TcpTransfer
     private int timeoutsInARow;
     private SimDuration delay;
 
-    private TcpTransfer(in Exposed message, long chancePerMillion)
+    private TcpTransfer(in LinkFaultInput message, long chancePerMillion)
     {
         (luck, roundTrip, this.chancePerMillion) = (message.Chance, message.RoundTrip, chancePerMillion);
         losingDraws = ulong.MaxValue / Million * (ulong)chancePerMillion;
@@ -53,7 +53,7 @@ internal struct TcpTransfer
 
     /// <summary>How much later a message arrives than without loss; null if the connection is aborted.</summary>
     /// <param name="chancePerMillion">The chance that a packet is lost, and also that an acknowledgement is.</param>
-    public static SimDuration? DelayOf(in Exposed message, long chancePerMillion)
+    public static SimDuration? DelayOf(in LinkFaultInput message, long chancePerMillion)
     {
         if (chancePerMillion == 0) return SimDuration.Zero;
         if (chancePerMillion >= Million) return null;
@@ -110,7 +110,7 @@ internal struct TcpTransfer
 
     private long FirstWindow()
     {
-        long scale = LeastWindowScale + Luck.Below(luck.DrawPrepared(draws++), MostWindowScale - LeastWindowScale);
+        long scale = LeastWindowScale + KeyedRandom.Below(luck.DrawPrepared(draws++), MostWindowScale - LeastWindowScale);
         return SquareRoot(scale * scale * Million / chancePerMillion);
     }
 

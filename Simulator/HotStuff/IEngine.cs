@@ -28,7 +28,7 @@ internal interface IPayloads
 }
 
 /// <summary>The ejection status of nodes, as of a block.</summary>
-internal interface IStandings
+internal interface IEjectionStatus
 {
     /// <summary>Whether a node is ejected as of a block, which is in the tree.</summary>
     bool IsEjected(NodeId node, Block asOf);
@@ -61,7 +61,7 @@ internal interface IEngine : IChainListener
     bool Admits(NodeId sender, Message message) => true;
 
     /// <summary>Classifies a pipeline or cluster message before validation.</summary>
-    Worth WorthOf(Message message);
+    FilterResult WorthOf(Message message);
 
     /// <summary>The persisted state that would survive a crash now; null if none.</summary>
     object? Saved { get; }

@@ -69,7 +69,7 @@ internal sealed class Quantiles : IEquatable<Quantiles>
     /// <summary>The smallest value that can be drawn.</summary>
     public long Least => body[0];
 
-    /// <summary>Maps a 64-bit draw from <see cref="Luck"/> to a sample.</summary>
+    /// <summary>Maps a 64-bit draw from <see cref="KeyedRandom"/> to a sample.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public long Value(ulong draw)
     {

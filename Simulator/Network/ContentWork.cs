@@ -7,15 +7,15 @@ namespace FlowSim.Network;
 /// cluster and view. So forks, competing results and parameter sets with one seed meet the same work. Images with
 /// different distributions draw the same quantile.
 /// </remarks>
-internal sealed class ContentWork(Luck luck)
+internal sealed class ContentWork(KeyedRandom luck)
 {
-    private readonly Luck.Purpose blocks = luck.For("work in a block");
-    private readonly Luck.Purpose transactions = luck.For("work in a transaction");
-    private readonly Luck.Purpose chunks = luck.For("work in a chunk");
-    private readonly Luck.Purpose collections = luck.For("work in a collection");
-    private readonly Luck.Purpose hashes = luck.For("work in a scan for duplicates");
+    private readonly KeyedRandom.Purpose blocks = luck.For("work in a block");
+    private readonly KeyedRandom.Purpose transactions = luck.For("work in a transaction");
+    private readonly KeyedRandom.Purpose chunks = luck.For("work in a chunk");
+    private readonly KeyedRandom.Purpose collections = luck.For("work in a collection");
+    private readonly KeyedRandom.Purpose hashes = luck.For("work in a scan for duplicates");
 
-    public static SimDuration Drawn(Quantiles cost, Luck.Purpose purpose, ulong occasion) =>
+    public static SimDuration Drawn(Quantiles cost, KeyedRandom.Purpose purpose, ulong occasion) =>
         new(cost.IsConstant ? cost.Least : cost.Value(purpose.Draw(occasion)));
 
     public SimDuration Execution(ProcessingSpec spec, Job.Execute job)

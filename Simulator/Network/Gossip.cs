@@ -29,7 +29,7 @@ internal sealed class Gossip
     private readonly PeerStates peers;
     private readonly RouteFinder finder;
     private readonly RouteRepair? repair;
-    private readonly Luck.Purpose meshes;
+    private readonly KeyedRandom.Purpose meshes;
 
     /// <summary>The topics, created on first use: the fixed channels, then two for each cluster.</summary>
     private readonly List<Topic?> topics = [];
@@ -45,7 +45,7 @@ internal sealed class Gossip
     /// messages.</param>
     /// <param name="takesShortcuts">Whether outdated routes may be repaired, and their arrays reused.</param>
     public Gossip(GossipSpec spec, IReadOnlyList<NodeSpec> nodes, IReadOnlyList<NodeFault> faults,
-        NodeSet?[] firstHops, Audiences audiences, Links links, Weather weather, ulong[] keys, Luck luck,
+        NodeSet?[] firstHops, Audiences audiences, Links links, ActiveLinkFaults weather, ulong[] keys, KeyedRandom luck,
         Action<int, Notice> report, bool takesShortcuts)
     {
         (this.spec, this.firstHops, this.audiences) = (spec, firstHops, audiences);

@@ -5,7 +5,7 @@ namespace FlowSim.Network;
 /// <summary>A copy of a receipt or guarantee in a node's mailbox.</summary>
 /// <param name="At">When it arrives.</param>
 /// <param name="Sequence">The sequence number of its arrival event.</param>
-internal readonly record struct Mail(SimTime At, long Sequence, int From, Message Message)
+internal readonly record struct QueuedCopy(SimTime At, long Sequence, int From, Message Message)
 {
     public Event ArrivalAt(int node) => new(At, EventClass.Arrival, Sequence, node, From, Message);
 }
@@ -22,12 +22,12 @@ internal sealed class Mailboxes
     /// <summary>The longest span of arrival times that fits into a sort key, nanoseconds.</summary>
     private const long LongestSpan = long.MaxValue >> IndexBits;
 
-    private readonly Agenda agenda;
+    private readonly EventScheduler agenda;
     private readonly Box[] boxes;
     private long[] keys = new long[64];
-    private Mail[] taken = new Mail[64];
+    private QueuedCopy[] taken = new QueuedCopy[64];
 
-    public Mailboxes(Agenda agenda, int nodes)
+    public Mailboxes(EventScheduler agenda, int nodes)
     {
         this.agenda = agenda;
         boxes = new Box[nodes];
@@ -56,7 +56,7 @@ internal sealed class Mailboxes
         ref Box box = ref boxes[node];
         if (height >= box.Limit || box.Count == Capacity || at <= agenda.Now) return false;
         if (box.Count == box.Mail.Length) Array.Resize(ref box.Mail, Math.Max(16, 2 * box.Count));
-        box.Mail[box.Count++] = new Mail(at, agenda.Reserve(1), from, message);
+        box.Mail[box.Count++] = new QueuedCopy(at, agenda.Reserve(1), from, message);
         box.Earliest = SimTime.Min(box.Earliest, at);
         return true;
     }
@@ -77,7 +77,7 @@ internal sealed class Mailboxes
     private void Release(ref Box box, int node)
     {
         int kept = 0;
-        foreach (ref readonly Mail mail in box.Mail.AsSpan(0, box.Count))
+        foreach (ref readonly QueuedCopy mail in box.Mail.AsSpan(0, box.Count))
         {
             if (HeightOf(mail.Message) < box.Limit) box.Mail[kept++] = mail;
             else agenda.PutBack(mail.ArrivalAt(node));
@@ -92,10 +92,10 @@ internal sealed class Mailboxes
     {
         ref Box box = ref boxes[node];
         if (box.Earliest > until.At) return 0;
-        if (keys.Length < box.Count) (keys, taken) = (new long[2 * box.Count], new Mail[2 * box.Count]);
+        if (keys.Length < box.Count) (keys, taken) = (new long[2 * box.Count], new QueuedCopy[2 * box.Count]);
         (SimTime first, int count, int kept) = (box.Earliest, 0, 0);
         box.Earliest = SimTime.Never;
-        foreach (ref readonly Mail mail in box.Mail.AsSpan(0, box.Count))
+        foreach (ref readonly QueuedCopy mail in box.Mail.AsSpan(0, box.Count))
         {
             long offset = (mail.At - first).Nanoseconds;
             if (offset <= LongestSpan && until.FollowsArrival(mail.At, mail.Sequence))
@@ -116,11 +116,11 @@ internal sealed class Mailboxes
     }
 
     /// <summary>One message of the last batch taken, by its position in arrival order.</summary>
-    public ref readonly Mail Taken(int number) => ref taken[keys[number] & (Capacity - 1)];
+    public ref readonly QueuedCopy Taken(int number) => ref taken[keys[number] & (Capacity - 1)];
 
     private struct Box
     {
-        public Mail[] Mail;
+        public QueuedCopy[] Mail;
         public SimTime Earliest;
         public Height Limit;
         public int Count;

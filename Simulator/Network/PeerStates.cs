@@ -9,7 +9,7 @@ namespace FlowSim.Network;
 internal sealed class PeerStates
 {
     private readonly long heartbeat;
-    private readonly Weather weather;
+    private readonly ActiveLinkFaults weather;
     private readonly NodeFault[] pauses;
     private readonly SimTime[] boundaries;
     private readonly long[] phases;
@@ -18,11 +18,11 @@ internal sealed class PeerStates
     private int nextBoundary;
     private SimTime periodStart;
 
-    public PeerStates(GossipSpec spec, ulong[] keys, Luck luck, Weather weather, IReadOnlyList<NodeFault> faults)
+    public PeerStates(GossipSpec spec, ulong[] keys, KeyedRandom luck, ActiveLinkFaults weather, IReadOnlyList<NodeFault> faults)
     {
         (Keys, this.weather, heartbeat) = (keys, weather, spec.Heartbeat.Nanoseconds);
-        Luck.Purpose phase = luck.For("gossip heartbeat");
-        phases = Array.ConvertAll(keys, key => Luck.Below(phase.Draw(key), heartbeat));
+        KeyedRandom.Purpose phase = luck.For("gossip heartbeat");
+        phases = Array.ConvertAll(keys, key => KeyedRandom.Below(phase.Draw(key), heartbeat));
         isOnline = new bool[keys.Length];
         resumes = new SimTime[keys.Length];
         pauses = [.. faults.Where(fault => fault.Effect.IsFrozen)];

@@ -18,7 +18,7 @@ internal enum ReceiptUse : byte
 /// <summary>Counts the copies of receipts that cannot change their receiver, without delivering them.</summary>
 /// <remarks>Such a copy is kept until its arrival time. If its receiver stops or pauses before then, the copy becomes
 /// an ordinary event, as it may now be lost, or be the first that a new process gets.</remarks>
-internal sealed class RedundantReceipts(Agenda agenda, int nodes)
+internal sealed class RedundantReceipts(EventScheduler agenda, int nodes)
 {
     /// <summary>For how many consecutive heights the earliest copies are remembered.</summary>
     private const int Heights = 16;
@@ -137,7 +137,7 @@ internal sealed class RedundantReceipts(Agenda agenda, int nodes)
         }
 
         /// <summary>Removes the copy to an event's node, if it arrives after that event.</summary>
-        public Mail? TakeCopyAfter(in Event now)
+        public QueuedCopy? TakeCopyAfter(in Event now)
         {
             if (LastArrival < now.At) return null;
             for (int i = 0; i < count; i++)
@@ -145,7 +145,7 @@ internal sealed class RedundantReceipts(Agenda agenda, int nodes)
                 Copy copy = copies[i];
                 if (copy.Node != now.Node || now.FollowsArrival(copy.Arrival, copy.Sequence)) continue;
                 copies[i] = copies[--count];
-                return new Mail(copy.Arrival, copy.Sequence, sender, message!);
+                return new QueuedCopy(copy.Arrival, copy.Sequence, sender, message!);
             }
 
             return null;

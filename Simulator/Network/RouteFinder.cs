@@ -18,7 +18,7 @@ internal readonly record struct RouteQuery(
 /// <summary>Finds when a published message first reaches each member of its topic, by Dijkstra's algorithm.</summary>
 /// <remarks>An edge's cost is the queueing and transmission time on the sender's uplink, the latency under link faults,
 /// and the per-hop cost. The mesh and the online nodes are those at publication time.</remarks>
-internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather, PeerStates peers, Luck luck)
+internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults weather, PeerStates peers, KeyedRandom luck)
 {
     private const long Million = 1_000_000;
     private const long Unreached = long.MaxValue;
@@ -27,7 +27,7 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
     /// <summary>An IHAVE or IWANT, of which it only matters that it fits one packet.</summary>
     private const long ControlBytes = 100;
 
-    private readonly Luck.Purpose announcements = luck.For("gossip announcement");
+    private readonly KeyedRandom.Purpose announcements = luck.For("gossip announcement");
     private readonly long hopCost = spec.HopCost.Nanoseconds;
     private readonly Frontier frontier = new();
     private readonly long[] times = new long[peers.Keys.Length];
@@ -206,14 +206,14 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
         int from = NodeOf(holder);
         SimTime begin = query.Begin!.Value;
         long first = (peers.HeartbeatAfter(from, begin + new SimDuration(times[holder] + pause)) - begin).Nanoseconds;
-        Luck.Purpose choice = announcements.About(peers.Keys[from]).About(query.Occasion);
+        KeyedRandom.Purpose choice = announcements.About(peers.Keys[from]).About(query.Occasion);
         foreach (int member in missing)
         {
             if (isSettled[member] || first >= times[member] || inMesh.Contains(member)) continue;
-            Luck.Purpose beats = choice.About(peers.Keys[NodeOf(member)]);
+            KeyedRandom.Purpose beats = choice.About(peers.Keys[NodeOf(member)]);
             for (int beat = 0; beat < spec.AnnouncedHeartbeats; beat++)
             {
-                if (Luck.Below(beats.Draw((ulong)beat), Million) < chance)
+                if (KeyedRandom.Below(beats.Draw((ulong)beat), Million) < chance)
                     Request(holder, member, first + (beat * spec.Heartbeat.Nanoseconds), 1 + (3 * (ulong)beat));
             }
         }

@@ -7,7 +7,7 @@ namespace FlowSim.Network;
 /// <remarks>Without faults and transmission times, a member's route comes from the peer with the earliest offer. Among
 /// equal offers, it comes from the peer that <see cref="RouteFinder"/> settles first: by time, then by position. That
 /// order needs a positive cost per hop.</remarks>
-internal sealed class RouteRepair(GossipSpec spec, Weather weather, PeerStates peers)
+internal sealed class RouteRepair(GossipSpec spec, ActiveLinkFaults weather, PeerStates peers)
 {
     private readonly long hopCost = spec.HopCost.Nanoseconds;
     private readonly Frontier frontier = new();

@@ -21,7 +21,7 @@ internal sealed class TopicMesh
 
     private readonly PeerStates peers;
     private readonly GossipSpec spec;
-    private readonly Luck.Purpose draws;
+    private readonly KeyedRandom.Purpose draws;
     private readonly int[] positions;
     private readonly ulong[] preparedKeys;
     private readonly List<int>[] edges;
@@ -45,7 +45,7 @@ internal sealed class TopicMesh
     private readonly SimTime? formingAt;
 
     /// <param name="subscribedAt">When the members subscribed; the mesh forms under the link cuts of that time.</param>
-    public TopicMesh(int[] members, PeerStates peers, GossipSpec spec, Luck.Purpose draws, SimTime subscribedAt)
+    public TopicMesh(int[] members, PeerStates peers, GossipSpec spec, KeyedRandom.Purpose draws, SimTime subscribedAt)
     {
         formingAt = subscribedAt;
         (Members, this.peers, this.spec, this.draws) = (members, peers, spec, draws);
@@ -204,7 +204,7 @@ internal sealed class TopicMesh
     /// <summary>Grafts or prunes random peers until a member has the target degree.</summary>
     private void Repair(int member, ulong occasion)
     {
-        Luck.Purpose rank = draws.About(KeyOf(member)).About(occasion);
+        KeyedRandom.Purpose rank = draws.About(KeyOf(member)).About(occasion);
         for (int degree = DegreeOf(member); degree != spec.Degree; degree += Math.Sign(spec.Degree - degree))
         {
             bool grafts = degree < spec.Degree;
@@ -221,7 +221,7 @@ internal sealed class TopicMesh
         }
     }
 
-    private int FirstCandidate(int member, Luck.Purpose rank, bool grafts)
+    private int FirstCandidate(int member, KeyedRandom.Purpose rank, bool grafts)
     {
         (int first, ulong least) = (-1, ulong.MaxValue);
         for (int peer = 0; peer < Members.Length; peer++)

@@ -1,10 +1,10 @@
 namespace FlowSim.Network;
 
 /// <summary>Whether a message is stale for a node: it can have no effect, whenever it arrives.</summary>
-internal delegate bool PastJudge(int node, Message message);
+internal delegate bool StaleMessageFilter(int node, Message message);
 
 /// <summary>Stores broadcast timeout objects while they are in flight.</summary>
-internal interface IGatherer
+internal interface ITimeoutBuffer
 {
     /// <summary>Stores a broadcast, and returns the number of receivers for which it is stale.</summary>
     int Gather(in Broadcast broadcast);
@@ -31,8 +31,8 @@ internal readonly record struct Broadcast(Message.Timeout Message, Links.Sending
 /// <remarks>Most timeout objects arrive after the receiver has left their view, and many are already stale when sent.
 /// Those copies occupy the sender's uplink but are not delivered, which changes nothing observable.</remarks>
 internal sealed class Transport(
-    Agenda agenda, Links links, OutboundQueues queues, Weather weather, Audiences audiences, BroadcastOrder order,
-    PastJudge isPast, DeliverySchedule? schedule, PassageListener? listener = null, Gossip? gossip = null)
+    EventScheduler agenda, Links links, OutboundQueues queues, ActiveLinkFaults weather, Audiences audiences, BroadcastOrder order,
+    StaleMessageFilter isPast, DeliverySchedule? schedule, DeliveryListener? listener = null, Gossip? gossip = null)
 {
     private readonly bool isQuiet = weather.IsCalm && schedule is null && listener is null;
 
@@ -40,7 +40,7 @@ internal sealed class Transport(
     public long Spared { get; private set; }
 
     /// <summary>Stores broadcast timeout objects in flight; null if each copy is delivered individually.</summary>
-    public IGatherer? Gatherer { get; set; }
+    public ITimeoutBuffer? Gatherer { get; set; }
 
     /// <summary>
     /// Holds receipts and guarantees in flight, bypassing the event queue; null if each copy is an event.
@@ -154,7 +154,7 @@ internal sealed class Transport(
     {
         if (!published.Reaches(to))
         {
-            listener?.Invoke(new Passage(gossip!.IsOnline(to) ? PassageStage.Lost : PassageStage.Dropped,
+            listener?.Invoke(new DeliveryEvent(gossip!.IsOnline(to) ? DeliveryStage.Lost : DeliveryStage.Dropped,
                 published.Begin, from, to, message, published.Begin));
             return;
         }
@@ -169,7 +169,7 @@ internal sealed class Transport(
     private void Spare(SimTime departure, int from, int to, Message message)
     {
         Spared++;
-        listener?.Invoke(new Passage(PassageStage.Spared, departure, from, to, message, departure));
+        listener?.Invoke(new DeliveryEvent(DeliveryStage.Spared, departure, from, to, message, departure));
     }
 
     private void Hand(SimTime at, int node, Message message) =>
@@ -198,7 +198,7 @@ internal sealed class Transport(
     private void Tell(in Delivery delivery, GossipPath? path = null)
     {
         bool isLost = delivery.Arrival == SimTime.Never;
-        listener!(new Passage(isLost ? PassageStage.Lost : PassageStage.Sent, delivery.Departure, delivery.From,
+        listener!(new DeliveryEvent(isLost ? DeliveryStage.Lost : DeliveryStage.Sent, delivery.Departure, delivery.From,
             delivery.To, delivery.Message, isLost ? delivery.Departure : delivery.Arrival)
         {
             Path = path,
@@ -209,13 +209,13 @@ internal sealed class Transport(
 /// <summary>The order in which the copies of a broadcast are sent.</summary>
 /// <remarks>Copies are transmitted sequentially, so the order matters when bandwidth is limited. It starts at a random
 /// index in the audience and wraps around, so no node is always last.</remarks>
-internal sealed class BroadcastOrder(ulong[] keys, Luck luck)
+internal sealed class BroadcastOrder(ulong[] keys, KeyedRandom luck)
 {
-    private readonly Luck.Purpose order = luck.For("broadcast order");
+    private readonly KeyedRandom.Purpose order = luck.For("broadcast order");
 
     /// <summary>The audience index at which a broadcast starts.</summary>
     public int First(int from, int[] audience, Message message) =>
-        (int)Luck.Below(order.Draw(keys[from], message.Occasion), audience.Length);
+        (int)KeyedRandom.Below(order.Draw(keys[from], message.Occasion), audience.Length);
 }
 
 /// <summary>A node's bounded outbound queues for proposals, votes and timeout objects; overflow drops the

@@ -8,7 +8,7 @@ namespace FlowSim.Oracles;
 /// newest QC must be at least as new as any signer's, and not newer than the TC's view. Since a signer is one bit, a
 /// matching weight also shows that no vote was counted twice.
 /// </summary>
-internal sealed class CertificatesAddUp(Cast cast) : Oracle(
+internal sealed class CertificatesAddUp(CheckedNodes cast) : Oracle(
     "The signers of a certificate are members of its view's committee and have the weight of a quorum.", cast)
 {
     private QuorumCertificate? lastQc;

@@ -8,7 +8,7 @@ namespace FlowSim.Oracles;
 /// member's finalized main-chain height. Agreement is not required of a cluster with so much faulty weight that two
 /// quorums may share no honest member.
 /// </summary>
-internal sealed class ClusterChains(Cast cast) : Oracle(
+internal sealed class ClusterChains(CheckedNodes cast) : Oracle(
     "The members of a cluster finalize one chain, and run it only during its epoch and shortly after.", cast)
 {
     private readonly ClusterPlan plan = cast.Spec.PlanClusters();

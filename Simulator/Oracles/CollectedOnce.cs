@@ -5,7 +5,7 @@ namespace FlowSim.Oracles;
 /// entries twice as old are pruned. Transactions are checked per cluster: clusters of two epochs may both accept one,
 /// and its reference block decides which is responsible.
 /// </summary>
-internal sealed class CollectedOnce(Cast cast) : Oracle(
+internal sealed class CollectedOnce(CheckedNodes cast) : Oracle(
     "No fork includes a collection twice, and no cluster finalizes a transaction twice.", cast)
 {
     private readonly ulong kept = 2 * cast.Spec.Pipeline!.Clusters.TransactionExpiry;

@@ -8,7 +8,7 @@ namespace FlowSim.Oracles;
 /// invariants: a small committee runs ahead if blocks are observed at construction, as in an earlier flow-go, and
 /// flow-go's default gains oscillate across distant regions.
 /// </summary>
-internal sealed class ControllerStaysInLimits(Cast cast) : Oracle(
+internal sealed class ControllerStaysInLimits(CheckedNodes cast) : Oracle(
     "The cruise controller's target is its output, clamped to the configured limits.", cast)
 {
     public override IReadOnlyList<Type> Hears { get; } = [typeof(Notice.ControllerUpdated)];
@@ -32,7 +32,7 @@ internal sealed class ControllerStaysInLimits(Cast cast) : Oracle(
 /// so two consecutive timeouts are one error to correct. Whether the correction oscillates is a metric, not an
 /// invariant.
 /// </summary>
-internal sealed class ControllerObservesOnce(Cast cast) : Oracle(
+internal sealed class ControllerObservesOnce(CheckedNodes cast) : Oracle(
     "The cruise controller observes strictly increasing views.", cast)
 {
     private readonly View[] observed = new View[cast.Nodes];
@@ -88,7 +88,7 @@ internal sealed class ControllerObservesOnce(Cast cast) : Oracle(
 /// just after its node does, so the schedules of the node's last few protocol states are accepted too. Nodes restored
 /// from an old disk are not checked.
 /// </summary>
-internal sealed class ControllersAimAtPlans(Cast cast) : Oracle(
+internal sealed class ControllersAimAtPlans(CheckedNodes cast) : Oracle(
     "The controller error is the planned duration of the epoch's remaining views minus the time left.", cast)
 {
     private const int Kept = 4;
@@ -161,7 +161,7 @@ internal sealed class ControllersAimAtPlans(Cast cast) : Oracle(
 /// Checks the target end times after an epoch extension. flow-go computes them in floating point and truncates to
 /// seconds, so they may be 1 s below the exact value (state/protocol/inmem/epoch.go; mutator_test.go).
 /// </summary>
-internal sealed class TargetsFollowViews(Cast cast) : FinalizedStates(
+internal sealed class TargetsFollowViews(CheckedNodes cast) : FinalizedStates(
     "An extension moves the target end time by its views, and the next epoch is scheduled from the new end.", cast)
 {
     /// <summary>Whether a governance recovery leaves the schedule of later epochs unchanged.</summary>

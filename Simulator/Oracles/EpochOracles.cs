@@ -8,7 +8,7 @@ namespace FlowSim.Oracles;
 /// Checks epoch switchovers and extensions. An extension is due at the first block within the safety threshold of the
 /// epoch's end; after failed views, that block may lie past the threshold view.
 /// </summary>
-internal sealed class EpochsFollowEachOther(Cast cast) : FinalizedStates(
+internal sealed class EpochsFollowEachOther(CheckedNodes cast) : FinalizedStates(
     "Only a committed epoch can start, and epoch fallback mode extends an epoch before its views run out.", cast)
 {
     private View knownSince = cast.Root.View;
@@ -62,7 +62,7 @@ internal sealed class EpochsFollowEachOther(Cast cast) : FinalizedStates(
 /// scenario expectation, not an oracle, checks the mean view time.</para>
 /// <para>An epoch ends when the first node incorporates a block of the next.</para>
 /// </remarks>
-internal sealed class EpochEndsOnTime(Cast cast, Calm calm) : Oracle(
+internal sealed class EpochEndsOnTime(CheckedNodes cast, Stabilization calm) : Oracle(
     "Without faults, and if the controller's limits allow it, an epoch ends within 1 s of its target end time.",
     cast)
 {
@@ -95,7 +95,7 @@ internal sealed class EpochEndsOnTime(Cast cast, Calm calm) : Oracle(
                 $"its target is {current.TargetEnd} s");
     }
 
-    private static bool IsUndisturbed(Cast cast, Calm calm)
+    private static bool IsUndisturbed(CheckedNodes cast, Stabilization calm)
     {
         RunSpec spec = cast.Spec;
         if (spec.LinkFaults.Count + spec.NodeFaults.Count + spec.Liars.Count > 0) return false;
@@ -128,7 +128,7 @@ internal sealed class EpochEndsOnTime(Cast cast, Calm calm) : Oracle(
 /// Checks that every block lies within an epoch. With on-chain epochs, that must be the epoch in the block's own
 /// protocol state. The last block's QC may move nodes to a view beyond the last epoch; that view has no leader.
 /// </summary>
-internal sealed class BlocksWithinEpochs(Cast cast) : Oracle(
+internal sealed class BlocksWithinEpochs(CheckedNodes cast) : Oracle(
     "Epochs follow each other without gap or overlap, and every block lies within one.", cast)
 {
     private readonly View first = cast.Spec.Epochs[0].FirstView;
@@ -190,7 +190,7 @@ internal sealed class BlocksWithinEpochs(Cast cast) : Oracle(
 /// committed successor, or if an epoch service event is sealed. Ejections may change a committed epoch's members, but
 /// not its setup and commit events.
 /// </summary>
-internal sealed class FallbackEndsByRecovery(Cast cast) : FinalizedStates(
+internal sealed class FallbackEndsByRecovery(CheckedNodes cast) : FinalizedStates(
     "Epoch fallback mode starts only on a missed deadline or an invalid event, and ends only by a recovery.", cast)
 {
     protected override void Judge(in TraceEvent entry, in StateStep step)
@@ -234,7 +234,7 @@ internal sealed class FallbackEndsByRecovery(Cast cast) : FinalizedStates(
 /// <summary>
 /// Checks notifications of protocol state changes. The first block after a root or a restored disk is not checked.
 /// </summary>
-internal sealed class NodesHearAtFinality(Cast cast) : Oracle(
+internal sealed class NodesHearAtFinality(CheckedNodes cast) : Oracle(
     "A node is notified of each protocol state change exactly once, when it finalizes the block.", cast)
 {
     private readonly Block?[] finalized = new Block?[cast.Nodes];

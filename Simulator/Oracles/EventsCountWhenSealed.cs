@@ -6,7 +6,7 @@ namespace FlowSim.Oracles;
 /// Checks that service events take effect when sealed. An epoch service event without effect is invalid, so the chain
 /// must then be in epoch fallback mode.
 /// </summary>
-internal sealed class EventsCountWhenSealed(Cast cast) : FinalizedStates(
+internal sealed class EventsCountWhenSealed(CheckedNodes cast) : FinalizedStates(
     "A service event changes the next epoch in the block that seals its result.", cast)
 {
     protected override void Judge(in TraceEvent entry, in StateStep step)

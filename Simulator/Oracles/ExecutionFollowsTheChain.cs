@@ -15,7 +15,7 @@ internal sealed class ExecutionFollowsTheChain : Oracle
     private readonly HashSet<BlockId> withQc = [];
     private Block? last;
 
-    public ExecutionFollowsTheChain(Cast cast)
+    public ExecutionFollowsTheChain(CheckedNodes cast)
         : base(
     "A node executes only certified blocks, each after its parent and from its own result for the parent.", cast)
     {

@@ -7,7 +7,7 @@ namespace FlowSim.Oracles;
 /// snapshot or restored disk. Stores eight bytes per height of the whole run, since a node may lag arbitrarily.
 /// Agreement is not required if two quorums may share no honest member: flow-go's nodes then stop.
 /// </summary>
-internal sealed class Agreement(Cast cast) : Oracle(
+internal sealed class Agreement(CheckedNodes cast) : Oracle(
     "All nodes finalize one chain, block by block without a gap.", cast)
 {
     private readonly List<BlockId> chain = [cast.Root.Id];
@@ -63,7 +63,7 @@ internal sealed class Agreement(Cast cast) : Oracle(
 /// the same block. A child is certified by the QC in any known block or, if nodes finalize on QCs, by any assembled QC.
 /// A block without its own proof passes if a descendant with one is finalized in the same step.
 /// </summary>
-internal sealed class FinalityHasProof(Cast cast, KnownBlocks blocks) : Oracle(
+internal sealed class FinalityHasProof(CheckedNodes cast, KnownBlocks blocks) : Oracle(
     "A block is finalized only if it or a descendant has a certified child in the next view (2-chain rule).", cast)
 {
     private readonly ByView<BlockId> proven = new();
@@ -139,14 +139,14 @@ internal sealed class FinalizationAdvances : Oracle
     private const ulong LeadersInARow = 4;
     private const int ChanceRuns = 200;
 
-    private readonly Calm calm;
+    private readonly Stabilization calm;
     private readonly bool isOwed;
     private readonly double patience;
     private View highest;
     private View finalized;
     private int chances;
 
-    public FinalizationAdvances(Cast cast, Calm calm)
+    public FinalizationAdvances(CheckedNodes cast, Stabilization calm)
         : base(
     "Once the network is stable, blocks are finalized when enough consecutive leaders are healthy.", cast)
     {
@@ -210,7 +210,7 @@ internal sealed class FinalizationAdvances : Oracle
 /// that healthy leaders lose to a timeout that is too short does not count, and neither do the two that it keeps from
 /// being finalized: the protocol promises nothing until the timeout has backed off.
 /// </summary>
-internal sealed class FinalizationGap(Cast cast, Calm calm) : Oracle(
+internal sealed class FinalizationGap(CheckedNodes cast, Stabilization calm) : Oracle(
     "Once the network is stable, finalization stays within the safety threshold of the highest view, not counting "
     + "views lost to a timeout that is too short.", cast)
 {
@@ -220,7 +220,7 @@ internal sealed class FinalizationGap(Cast cast, Calm calm) : Oracle(
     /// <summary>How many views one timeout keeps from being finalized, under the 2-chain rule.</summary>
     private const ulong SpoiledViews = 3;
 
-    private readonly SimDuration ample = Calm.AmpleTimeout(cast.Spec);
+    private readonly SimDuration ample = Stabilization.AmpleTimeout(cast.Spec);
     private View reference = cast.Root.View;
     private View highest = cast.Root.View;
     private SimDuration timeout;

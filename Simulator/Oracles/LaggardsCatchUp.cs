@@ -8,7 +8,7 @@ namespace FlowSim.Oracles;
 /// but its proposals are rejected, so the others may lack the QC. A node is checked only for blocks whose epoch it knew
 /// when they were finalized.
 /// </summary>
-internal sealed class LaggardsCatchUp(Cast cast, Calm calm) : Oracle(
+internal sealed class LaggardsCatchUp(CheckedNodes cast, Stabilization calm) : Oracle(
     "Once the network is stable, every healthy node soon finalizes what one node has finalized.", cast)
 {
     private const ulong HeightsBetween = 16;

@@ -76,7 +76,7 @@ internal sealed class LeaderLog
 
 /// <summary>Forwards the events that determine leaders to the <see cref="LeaderLog"/>. It checks no invariant.
 /// </summary>
-internal sealed class LeaderRegister(Cast cast) : Watcher(cast)
+internal sealed class LeaderRegister(CheckedNodes cast) : NoticeObserver(cast)
 {
     public override IReadOnlyList<Type> Hears { get; } =
     [

@@ -7,7 +7,7 @@ namespace FlowSim.Oracles;
 /// may be refused, replaced or not yet known to a node. So an image counts as too new for a height only if it exceeds
 /// both the initial maximum and every maximum that governance requests at or below that height.
 /// </summary>
-internal sealed class MaximumVersionHolds(Cast cast) : Oracle(
+internal sealed class MaximumVersionHolds(CheckedNodes cast) : Oracle(
     "Under a maximum version, no node executes a block, or reports a chunk fault in it, with an image that is too new.",
     cast)
 {

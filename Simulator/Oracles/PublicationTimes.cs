@@ -9,7 +9,7 @@ namespace FlowSim.Oracles;
 /// Building late must not move the target, and must leave the lead time. A live change takes effect with the next
 /// observed block, so the settings before it are accepted for a parent that the leader may have observed earlier.
 /// </summary>
-internal sealed class PublicationTimes(Cast cast) : Oracle(
+internal sealed class PublicationTimes(CheckedNodes cast) : Oracle(
     "A leader publishes its proposal at the controller's target, or as soon as it is ready after that.", cast)
 {
     private readonly ByView<(NodeId Node, SimTime Target, SimTime At)> built = new();

@@ -1,6 +1,6 @@
 namespace FlowSim.Oracles;
 
-internal sealed class ReferencesAreFresh(Cast cast) : Oracle(
+internal sealed class ReferencesAreFresh(CheckedNodes cast) : Oracle(
     "The reference block of every collection in a block is below that block and has not expired.", cast)
 {
     private readonly ulong expiry = cast.Spec.Pipeline!.Clusters.TransactionExpiry;

@@ -5,7 +5,7 @@ namespace FlowSim.Oracles;
 
 /// <summary>The controller settings that live changes replaced, each with the network's highest view at the time.
 /// </summary>
-internal sealed class ReplacedTimings(Cast cast)
+internal sealed class ReplacedTimings(CheckedNodes cast)
 {
     public static readonly Type[] Hears =
         [typeof(Notice.ConfigSet), typeof(Notice.Runs), typeof(Notice.Stopped), typeof(Notice.EnteredView)];

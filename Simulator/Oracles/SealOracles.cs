@@ -5,7 +5,7 @@ internal sealed class SealedBelowFinal : Oracle
     private readonly Seal ofRoot;
     private readonly Height[] lastSealed;
 
-    public SealedBelowFinal(Cast cast)
+    public SealedBelowFinal(CheckedNodes cast)
         : base(
     "A node treats only finalized blocks as sealed, and its sealed height drops only if it loses its database.", cast)
     {
@@ -42,7 +42,7 @@ internal sealed class SealedBelowFinal : Oracle
 /// spork or an operator may clear that evidence. Seals from Byzantine proposers and emergency seals are not checked:
 /// they may be unverified. Stores a few bytes per height of the whole run, since a node may lag arbitrarily.
 /// </summary>
-internal sealed class NoConflictingSeals(Cast cast) : Oracle(
+internal sealed class NoConflictingSeals(CheckedNodes cast) : Oracle(
     "No block has two sealed results, and no node with evidence of an execution fork includes seals.", cast)
 {
     private readonly BlockTable<ResultId> results = new();

@@ -31,7 +31,7 @@ internal sealed class SealsAreEarned : Oracle
     private Block final;
     private Height lastSealed;
 
-    public SealsAreEarned(Cast cast)
+    public SealsAreEarned(CheckedNodes cast)
         : base(
     "Blocks are sealed in height order, and an honest leader's seals have enough receipts and approvals.", cast)
     {

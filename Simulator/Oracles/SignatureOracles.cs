@@ -5,7 +5,7 @@ namespace FlowSim.Oracles;
 /// Repeated timeouts in one view resend one timeout object with an increasing tick (flow-go
 /// safetyrules/safety_rules.go).
 /// </summary>
-internal sealed class NoContradiction(Cast cast) : Oracle(
+internal sealed class NoContradiction(CheckedNodes cast) : Oracle(
     "A node votes or proposes at most once per view, in increasing views, and never after timing out in it.", cast)
 {
     private readonly View[] acknowledged = new View[cast.Nodes];
@@ -57,7 +57,7 @@ internal sealed class NoContradiction(Cast cast) : Oracle(
     }
 }
 
-internal sealed class OnlyMembersSpeak(Cast cast) : Oracle(
+internal sealed class OnlyMembersSpeak(CheckedNodes cast) : Oracle(
     "Only members of a view's committee vote, propose and time out in it, each under its own identity.", cast)
 {
     public override IReadOnlyList<Type> Hears { get; } =

@@ -16,7 +16,7 @@ internal sealed class TimeoutsAreDue : Oracle
     private readonly View[] joined;
     private readonly bool[] hasGivenUp;
 
-    public TimeoutsAreDue(Cast cast)
+    public TimeoutsAreDue(CheckedNodes cast)
         : base(
     "A node times out when its view timer expires, or earlier if more than a third of the weight has.", cast)
     {
@@ -91,7 +91,7 @@ internal sealed class TimeoutsFollowFailures : Oracle
     private readonly UserTimeouts?[] ruled;
     private readonly bool[] isUnknown;
 
-    public TimeoutsFollowFailures(Cast cast)
+    public TimeoutsFollowFailures(CheckedNodes cast)
         : base(
     "A timeout lies within the configured limits and grows with failed views as configured.", cast)
     {

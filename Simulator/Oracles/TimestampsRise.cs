@@ -4,7 +4,7 @@ namespace FlowSim.Oracles;
 /// Checks block timestamps. Activation by timestamp needs them to increase, so that no chain returns to the old rules,
 /// and needs all nodes to execute and verify a block with the same timestamp.
 /// </summary>
-internal sealed class TimestampsRise(Cast cast, KnownBlocks blocks) : Oracle(
+internal sealed class TimestampsRise(CheckedNodes cast, KnownBlocks blocks) : Oracle(
     "Where blocks have timestamps, each is 1 ms to 90 s after its parent's, and a result has that of its block.", cast)
 {
     public override IReadOnlyList<Type> Hears { get; } =

@@ -7,7 +7,7 @@ namespace FlowSim.Oracles;
 /// whose protocol state its software does not support (the node exits). A leader rule adds two exceptions: two forks
 /// may have two honest leaders in one view, and images with different rules reject each other's leaders.
 /// </summary>
-internal sealed class ViewsHaveEvidence(Cast cast, KnownBlocks blocks) : Oracle(
+internal sealed class ViewsHaveEvidence(CheckedNodes cast, KnownBlocks blocks) : Oracle(
     "Every message carries a QC or TC that justifies its view, and honest nodes reject no honest message.", cast)
 {
     private readonly bool mayDisputeLeaders = cast.Spec.MayDisputeLeaders;
@@ -80,7 +80,7 @@ internal sealed class ViewsHaveEvidence(Cast cast, KnownBlocks blocks) : Oracle(
 /// Checks that views advance while healthy nodes are a quorum. Without such a quorum, flow-go also stalls in one view,
 /// rebroadcasting its timeouts.
 /// </summary>
-internal sealed class ViewsAdvance(Cast cast, Calm calm) : Oracle(
+internal sealed class ViewsAdvance(CheckedNodes cast, Stabilization calm) : Oracle(
     "Once the network is stable, views advance by a QC or by a TC.", cast)
 {
     private View highest = cast.Root.View;
@@ -121,7 +121,7 @@ internal sealed class OncePerView : Oracle
     private readonly HashSet<View>[][] assembled = new HashSet<View>[3][];
     private View finalized;
 
-    public OncePerView(Cast cast)
+    public OncePerView(CheckedNodes cast)
         : base(
     "Between restarts, a node builds at most one QC, one partial TC and one TC per view.", cast)
     {
@@ -176,7 +176,7 @@ internal sealed class OncePerView : Oracle
 /// propose only once, even across restarts, and publish what it built. <c>OneContentPerBlock</c> checks that it leads
 /// the view. Certificates are observed when assembled, built upon or reported.
 /// </summary>
-internal sealed class OneBlockPerView(Cast cast) : Oracle(
+internal sealed class OneBlockPerView(CheckedNodes cast) : Oracle(
     "At most one block of a view is certified, and an honest leader proposes once in a view.", cast)
 {
     private readonly ByView<BlockId> certified = new();

@@ -12,7 +12,7 @@ internal sealed class ViewsOnlyRise : Oracle
     private readonly View[] locked;
     private readonly View[] finalized;
 
-    public ViewsOnlyRise(Cast cast, KnownBlocks blocks)
+    public ViewsOnlyRise(CheckedNodes cast, KnownBlocks blocks)
         : base(
     "A node's current view only increases and stays above its finalized view, and it acts in no other view.", cast)
     {

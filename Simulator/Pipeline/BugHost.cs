@@ -42,7 +42,7 @@ internal sealed class BugHost(int node, Role role, EngineStart start)
             _ => true,
         };
         if (!hasAge || conditions.Nodes?.Contains(node) is false
-            || Luck.Below(draw, Million) >= conditions.SharePerMillion) return false;
+            || KeyedRandom.Below(draw, Million) >= conditions.SharePerMillion) return false;
         triggered ??= new Notice.BugTriggered(height, index, isCold ? age!.Value + 1 : 0);
         return true;
     }

@@ -7,7 +7,7 @@ namespace FlowSim;
 /// <summary>Carries out a run's live changes, and reports those that a node misses, refuses or loses.</summary>
 /// <remarks>Only the effects of a change enter the digest. So one that alters nothing leaves the run as it is.
 /// </remarks>
-internal sealed class AdminCommands(RunSpec spec, Fleet fleet, Observation observation)
+internal sealed class AdminCommands(RunSpec spec, ProcessTable fleet, RunObservers observation)
 {
     private readonly NodeSettings settings = new(spec);
     private readonly LiveConfig?[] configs = new LiveConfig?[spec.Nodes.Count];
@@ -22,14 +22,14 @@ internal sealed class AdminCommands(RunSpec spec, Fleet fleet, Observation obser
     public LiveConfig ConfigOf(int node) => configs[node] ??= new LiveConfig();
 
     /// <summary>Applies the changes at time zero before any node starts, and schedules the others.</summary>
-    public void Begin(Agenda agenda)
+    public void Begin(EventScheduler agenda)
     {
         for (int change = 0; change < spec.LiveChanges.Count; change++)
         {
             foreach ((int node, SimTime at) in Turns(spec.LiveChanges[change]))
             {
                 if (at == SimTime.Zero) Send(at, node, change);
-                else agenda.Push(at, EventClass.Order, node, -1, new Order.SetConfig(change));
+                else agenda.Push(at, EventClass.Order, node, -1, new NodeCommand.SetConfig(change));
             }
         }
     }
@@ -64,7 +64,7 @@ internal sealed class AdminCommands(RunSpec spec, Fleet fleet, Observation obser
     /// <summary>When each node gets a change: at equal intervals, in an order that the seed draws.</summary>
     private IEnumerable<(int Node, SimTime At)> Turns(LiveChange change)
     {
-        Luck.Purpose order = new Luck(spec.Seed).For("turn in a live change");
+        KeyedRandom.Purpose order = new KeyedRandom(spec.Seed).For("turn in a live change");
         int[] nodes = change.Nodes.Members.ToArray();
         return nodes.OrderBy(node => order.Draw(Mix64.OfText(spec.Nodes[node].Name)))
             .Select((node, turn) => (node, change.At + change.Over.Times(turn, Math.Max(1, nodes.Length - 1))));

@@ -20,23 +20,23 @@ internal sealed class Arrivals
     /// <summary>How long the service account waits for an access node's answer.</summary>
     private static readonly SimDuration Patience = SimDuration.FromSeconds(1);
 
-    private readonly Agenda agenda;
+    private readonly EventScheduler agenda;
     private readonly Workload workload;
     private readonly int[] nodes;
-    private readonly Luck luck;
+    private readonly KeyedRandom luck;
     private readonly Queue<LoadStep> periods;
     private readonly Queue<(SimTime Since, int Node, ClientCall Call)> waiting = new();
     private readonly List<GovernanceAct> governance;
-    private readonly Luck.Purpose transactions;
+    private readonly KeyedRandom.Purpose transactions;
     private bool isHolding;
     private ulong submitted;
     private ClientCall? newest;
     private long made;
     private SimTime at, periodEnd;
     private Quantiles? gap;
-    private Luck.Purpose draws;
+    private KeyedRandom.Purpose draws;
 
-    public Arrivals(Agenda agenda, Workload? workload, IReadOnlyList<NodeSpec> population, Luck luck,
+    public Arrivals(EventScheduler agenda, Workload? workload, IReadOnlyList<NodeSpec> population, KeyedRandom luck,
         IReadOnlyList<GovernanceAct>? governance = null)
     {
         this.agenda = agenda;
@@ -116,9 +116,9 @@ internal sealed class Arrivals
         }
 
         var call = new ClientCall(draws.Draw(number, 1),
-            Luck.Below(draws.Draw(number, 2), Million) < workload.ScriptsPerMillion,
+            KeyedRandom.Below(draws.Draw(number, 2), Million) < workload.ScriptsPerMillion,
             workload.Bytes.Value(draws.Draw(number, 3)), workload.Gas.Value(draws.Draw(number, 4)));
-        int node = nodes[Luck.Below(draws.Draw(number, 5), nodes.Length)];
+        int node = nodes[KeyedRandom.Below(draws.Draw(number, 5), nodes.Length)];
         newest = call;
         agenda.Push(at, EventClass.Call, node, node, call);
     }
@@ -171,7 +171,7 @@ internal sealed class Arrivals
         {
             ulong number = submitted++;
             var call = new ClientCall(transactions.Draw(number, 0), false, GovernanceBytes, GovernanceGas, act.Call);
-            int node = nodes[Luck.Below(transactions.Draw(number, 1), nodes.Length)];
+            int node = nodes[KeyedRandom.Below(transactions.Draw(number, 1), nodes.Length)];
             agenda.Push(act.At, EventClass.Call, node, node, call);
         }
     }

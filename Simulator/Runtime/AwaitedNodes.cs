@@ -12,7 +12,7 @@ internal sealed record AwaitedNode(int Node, SimTime Since, StopCause Cause, Sim
 /// <summary>Finds the nodes that a run ends too early for. It changes nothing in the run.</summary>
 /// <remarks>It leaves out the nodes that a fault holds, since the run's inputs say when they return. It also leaves out
 /// those that exited on an error, since a restart need not help them.</remarks>
-internal sealed class AwaitedNodes(RunSpec spec, Fleet fleet, Operations? operations, StartUps? startUps)
+internal sealed class AwaitedNodes(RunSpec spec, ProcessTable fleet, Operations? operations, StartUps? startUps)
 {
     /// <summary>Each node's last stop. A node that has never run is held down by a fault from the start.</summary>
     private readonly (SimTime At, StopCause Cause)[] stops = new (SimTime, StopCause)[spec.Nodes.Count];

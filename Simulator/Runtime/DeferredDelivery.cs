@@ -13,7 +13,7 @@ namespace FlowSim;
 /// queue operations, and finds the node's state in the CPU cache.
 /// </remarks>
 /// <param name="deliveries">The run's counts by kind of message.</param>
-internal sealed class DeferredDelivery(Mailboxes mailboxes, RedundantReceipts? redundant, Fleet fleet,
+internal sealed class DeferredDelivery(Mailboxes mailboxes, RedundantReceipts? redundant, ProcessTable fleet,
     Audiences audiences, Clocks clocks, bool asksAdmission, long[] deliveries)
 {
     private const int LongestBacklog = 1 << 10;
@@ -95,7 +95,7 @@ internal sealed class DeferredDelivery(Mailboxes mailboxes, RedundantReceipts? r
             if (!fleet.IsUp(node)) continue;
             for (int i = 0; i < count; i++)
             {
-                ref readonly Mail mail = ref mailboxes.Taken(i);
+                ref readonly QueuedCopy mail = ref mailboxes.Taken(i);
                 deliveries[(int)mail.Message.CachedKind]++;
                 arrival = mail.At;
                 NodeId from = audiences.IdentityOf(mail.From);

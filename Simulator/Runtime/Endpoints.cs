@@ -5,7 +5,7 @@ namespace FlowSim;
 
 /// <summary>Derives the state of gRPC endpoints from the nodes' processes and the link faults.</summary>
 /// <param name="clock">The true time.</param>
-internal sealed class Endpoints(Fleet fleet, Weather weather, Func<SimTime> clock) : IEndpoints
+internal sealed class Endpoints(ProcessTable fleet, ActiveLinkFaults weather, Func<SimTime> clock) : IEndpoints
 {
     public EndpointState StateOf(NodeId server, NodeId client)
     {

@@ -20,16 +20,16 @@ internal sealed class Engines
     private readonly PipelineSpec spec;
     private readonly ChunkAssignments assignments;
     private readonly ClusterPlan plan;
-    private readonly ClusterCommons clusters;
+    private readonly SharedClusterState clusters;
     private readonly FinalizedCollections collections;
     private readonly CollectionLedger?[] collectionLedgers;
     private readonly WaitingClients?[] clients;
-    private readonly Luck.Purpose sensitivity;
+    private readonly KeyedRandom.Purpose sensitivity;
     private readonly Rank[] ranks;
     private readonly ContractReader contracts = new();
     private readonly SharedResults results = new();
     private readonly EpochPlanner? planner;
-    private readonly EpochCommons? commons;
+    private readonly SharedEpochState? commons;
 
     /// <summary>The version range of the blocks that no known beacon covers; null without a maximum version.</summary>
     private VersionBoundary? rootRange;
@@ -45,19 +45,19 @@ internal sealed class Engines
         clients = new WaitingClients?[run.Nodes.Count];
         assignments = new ChunkAssignments(roster, spec.Verification.PerChunk);
         plan = run.PlanClusters();
-        clusters = new ClusterCommons(run.Nodes, run.Seed, run.Sync, spec.Clusters, plan, roster,
+        clusters = new SharedClusterState(run.Nodes, run.Seed, run.Sync, spec.Clusters, plan, roster,
             heedsEjections: run.Protocol is { Ejection: not EjectionRule.AtSwitchover })
         {
             EarlierLoad = run.AllProcessing.Any(costs => costs.DeduplicateTransaction is not null)
                 ? DuplicateScan.PerMillionBlocks(spec.Workload.EarlierTransactions, run.Epochs[0], spec.Clusters.Count)
                 : null,
         };
-        sensitivity = new Luck(run.Seed).For("sensitive chunk");
+        sensitivity = new KeyedRandom(run.Seed).For("sensitive chunk");
         Root = Block.Root(run.Epochs[0].FirstView);
         if (run.Protocol is not { } protocol) return;
         planner = Genesis.Planner(run, protocol, plan.Table);
         Root = Genesis.Root(run, protocol, planner);
-        commons = new EpochCommons(new Evolutions(), new EpochCommittees(run.Nodes.Count));
+        commons = new SharedEpochState(new TransitionCache(), new EpochCommittees(run.Nodes.Count));
     }
 
     /// <summary>The trusted root block.</summary>
@@ -76,15 +76,15 @@ internal sealed class Engines
     /// <param name="start">Its initial state.</param>
     /// <param name="seams">Replacement engines, for tests.</param>
     /// <param name="epochs">The node's known epochs; its state keeper updates them.</param>
-    public IEngine? Make(int node, EngineStart start, Seams seams, KnownEpochs epochs)
+    public IEngine? Make(int node, EngineStart start, TestHooks seams, KnownEpochs epochs)
     {
         if (run.Protocol is not { } protocol) return RoleEngine(node, start, seams.Engine);
-        var disk = start.Disk.Engine as KeeperDisk;
+        var disk = start.Disk.Engine as ProtocolStateDisk;
         start = start with { Beacons = BeaconsOf(start, disk) };
         if (EnforcesRanges(node)) start = start with { Ranges = new(start.Image!, rootRange!.Value, start.Beacons) };
         IEngine role = RoleEngine(node, start with { Disk = start.Disk with { Engine = disk?.Role } }, seams.Engine)!;
-        var keeper = new StateKeeper(start, role, Parts(node, start, disk),
-            new KeeperSpec(start.Image?.Protocol ?? protocol.Support, protocol.Ejection,
+        var keeper = new ProtocolStateEngine(start, role, Parts(node, start, disk),
+            new ProtocolStateSpec(start.Image?.Protocol ?? protocol.Support, protocol.Ejection,
                 run.Upgrade?.Strategy.Knowledge ?? BeaconKnowledge.Snapshot, run.AgreedParameters)
             {
                 Execution = run.Nodes[node].Role is Role.Execution or Role.Verification ? start.Image?.Execution : null,
@@ -93,7 +93,7 @@ internal sealed class Engines
     }
 
     /// <summary>The epochs that a node knows from its disk; null in runs without a protocol state.</summary>
-    public KnownEpochs? Known(Disk disk) => commons?.Committees.Known(StateKeeper.StateOf(disk.Finalized));
+    public KnownEpochs? Known(Disk disk) => commons?.Committees.Known(ProtocolStateEngine.StateOf(disk.Finalized));
 
     /// <summary>Advances the shared main-chain state to a spork's root.</summary>
     public void BeginAnew(Ledger chain, Height from)
@@ -143,7 +143,7 @@ internal sealed class Engines
         return engine;
     }
 
-    private IReadOnlyList<IEpochPart> Parts(int node, EngineStart start, KeeperDisk? disk) =>
+    private IReadOnlyList<IEpochPart> Parts(int node, EngineStart start, ProtocolStateDisk? disk) =>
         run.Nodes[node].Role switch
         {
             Role.Consensus =>
@@ -161,12 +161,12 @@ internal sealed class Engines
 
     /// <summary>A node's random beacon keys at start. A root epoch's keys come with the bootstrap files and replace
     /// earlier ones.</summary>
-    private static BeaconKeys KeysOf(EngineStart start, KeeperDisk? disk) =>
+    private static BeaconKeys KeysOf(EngineStart start, ProtocolStateDisk? disk) =>
         start.Snapshot is { Head: var head } && head.IsSporkRoot()
-            ? BeaconKeys.AtRoot(start.Self, (KeyValueSnapshot)StateKeeper.StateOf(head))
+            ? BeaconKeys.AtRoot(start.Self, (KeyValueSnapshot)ProtocolStateEngine.StateOf(head))
             : disk?.Parts[0] as BeaconKeys
             ?? (start.Snapshot is null && start.Disk.Finalized.Id == start.Root.Id && !start.IsRestart
-                ? BeaconKeys.AtRoot(start.Self, (KeyValueSnapshot)StateKeeper.StateOf(start.Root))
+                ? BeaconKeys.AtRoot(start.Self, (KeyValueSnapshot)ProtocolStateEngine.StateOf(start.Root))
                 : BeaconKeys.None);
 
     /// <summary>A node's view of the finalized collections, from its bootstrap height.</summary>
@@ -207,7 +207,7 @@ internal sealed class Engines
     }
 
     /// <summary>The version beacons from a process's disk and snapshot.</summary>
-    private static SealedBeacons BeaconsOf(EngineStart start, KeeperDisk? disk)
+    private static SealedBeacons BeaconsOf(EngineStart start, ProtocolStateDisk? disk)
     {
         var beacons = new SealedBeacons();
         foreach (SealedBeacon written in disk?.Beacons ?? []) beacons.Add(written);

@@ -9,12 +9,12 @@ internal static class ProcessScheduler
 {
     /// <summary>Schedules the initial starts and the node faults. A node that is down at time zero starts when its
     /// fault ends.</summary>
-    public static void Schedule(Agenda agenda, int nodes, IReadOnlyList<NodeFault> faults)
+    public static void Schedule(EventScheduler agenda, int nodes, IReadOnlyList<NodeFault> faults)
     {
         for (int node = 0; node < nodes; node++)
         {
             if (!IsHeldDown(node, SimTime.Zero, faults))
-                agenda.Push(SimTime.Zero, EventClass.Order, node, -1, new Order.Start());
+                agenda.Push(SimTime.Zero, EventClass.Order, node, -1, new NodeCommand.Start());
         }
 
         foreach (NodeFault fault in faults)
@@ -43,15 +43,15 @@ internal static class ProcessScheduler
         && spec.Upgrade is not { MaySpork: true }
         && spec.Upgrade?.Acts.Any(act => act is OperatorAct.CopyDisk copy && copy.From == node) != true;
 
-    private static void Schedule(Agenda agenda, int node, NodeFault fault)
+    private static void Schedule(EventScheduler agenda, int node, NodeFault fault)
     {
         Impairment effect = fault.Effect;
         if (effect.IsFrozen)
-            agenda.Push(fault.During.From, EventClass.Order, node, -1, new Order.Freeze(fault.During.Until));
+            agenda.Push(fault.During.From, EventClass.Order, node, -1, new NodeCommand.Freeze(fault.During.Until));
         if (!effect.IsDown) return;
         if (fault.During.From > SimTime.Zero)
-            agenda.Push(fault.During.From, EventClass.Order, node, -1, new Order.Stop(StopCause.Fault));
+            agenda.Push(fault.During.From, EventClass.Order, node, -1, new NodeCommand.Stop(StopCause.Fault));
         if (fault.During.Until != SimTime.Never)
-            agenda.Push(fault.During.Until, EventClass.Order, node, -1, new Order.Start(effect.Loses));
+            agenda.Push(fault.During.Until, EventClass.Order, node, -1, new NodeCommand.Start(effect.Loses));
     }
 }

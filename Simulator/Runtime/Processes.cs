@@ -10,10 +10,10 @@ namespace FlowSim;
 internal sealed class Processes
 {
     private readonly RunSpec spec;
-    private readonly Agenda agenda;
-    private readonly Boot boot;
-    private readonly Fleet fleet;
-    private readonly Observation observation;
+    private readonly EventScheduler agenda;
+    private readonly CoreFactory boot;
+    private readonly ProcessTable fleet;
+    private readonly RunObservers observation;
     private readonly Action<int> forget;
     private readonly Installations? installations;
     private readonly Operations? operations;
@@ -35,7 +35,7 @@ internal sealed class Processes
     /// <param name="forget">Drops a process's pending work.</param>
     /// <param name="arrivals">Sends governance's transactions.</param>
     /// <param name="calls">Shows a watchdog when a user's procedure runs.</param>
-    public Processes(RunSpec spec, Agenda agenda, Boot boot, Fleet fleet, Observation observation, Action<int> forget,
+    public Processes(RunSpec spec, EventScheduler agenda, CoreFactory boot, ProcessTable fleet, RunObservers observation, Action<int> forget,
         Arrivals arrivals, ProcedureCalls calls, Func<int, bool>? hasCaughtUp)
     {
         (this.spec, this.agenda, this.boot, this.fleet) = (spec, agenda, boot, fleet);
@@ -43,10 +43,10 @@ internal sealed class Processes
         installations = boot.Installations;
         if (spec.Upgrade is { } upgrade)
         {
-            startUps = new StartUps(spec.Nodes, new Luck(spec.Seed));
+            startUps = new StartUps(spec.Nodes, new KeyedRandom(spec.Seed));
             SimTime end = spec.Stop.Time, latest = end == SimTime.Never ? end : end + Runbook.LongestExtension;
             operations = new Operations(upgrade, spec.Nodes, installations!, fleet.ChainOf,
-                fleet.ChunkFaultsOf, CanStart, new Luck(spec.Seed), Take, Report, IsStartingUp,
+                fleet.ChunkFaultsOf, CanStart, new KeyedRandom(spec.Seed), Take, Report, IsStartingUp,
                 upgrade.Runbook is null ? null : operators => RunbookOf(operators, arrivals.AnnounceAgain),
                 fleet.DatabaseOf, ToleratedRefusals,
                 new LastingFaults(spec.Nodes, spec.NodeFaults, spec.LinkFaults, latest,
@@ -63,7 +63,7 @@ internal sealed class Processes
             boot.Follow(operations);
             foreach (GovernanceAct act in arrivals.AfterRollouts)
                 operations.Hold(act.At, act.Call, now => arrivals.Release(now, act));
-            migrations = new Migrations(upgrade.Operators, spec.Nodes, new Luck(spec.Seed));
+            migrations = new Migrations(upgrade.Operators, spec.Nodes, new KeyedRandom(spec.Seed));
         }
 
         awaited = new AwaitedNodes(spec, fleet, operations, startUps);
@@ -78,14 +78,14 @@ internal sealed class Processes
     {
         ProcessScheduler.Schedule(agenda, spec.Nodes.Count, spec.NodeFaults);
         operations?.Begin();
-        new Accidents(spec.Nodes, new Luck(spec.Seed), operations, Take)
+        new RandomCrashes(spec.Nodes, new KeyedRandom(spec.Seed), operations, Take)
             .Begin(spec.Outages, spec.Upgrade?.Operators.Crashes ?? [], IsSpared);
         if (spec.Upgrade is { Operators.Restores: { } rate } upgrade)
-            new RandomRestores(rate, upgrade, spec.Nodes, new Luck(spec.Seed), operations!, Take, IsSpared).Begin();
+            new RandomRestores(rate, upgrade, spec.Nodes, new KeyedRandom(spec.Seed), operations!, Take, IsSpared).Begin();
         EpochTiming epoch = spec.Epochs[^1];
         observation.Restarts = operations?.BeginRestarts(
             SimDuration.FromSeconds((long)epoch.TargetDurationSeconds).Times(1, (long)epoch.Views),
-            new Luck(spec.Seed), IsSpared);
+            new KeyedRandom(spec.Seed), IsSpared);
         admin?.Begin(agenda);
     }
 
@@ -94,71 +94,71 @@ internal sealed class Processes
     {
         if (waitingBackups.Count == 0 || fleet.ChainOf(node) is null) return;
         foreach ((_, int backup) in waitingBackups.FindAll(waiting => waiting.Node == node))
-            Take(now, node, new Order.BackUp(backup, WaitsForState: true));
+            Take(now, node, new NodeCommand.BackUp(backup, WaitsForState: true));
         waitingBackups.RemoveAll(waiting => waiting.Node == node);
     }
 
     /// <summary>Executes a due order: a start, stop, install or other operation on a node.</summary>
-    public void CarryOut(SimTime now, int node, Order order)
+    public void CarryOut(SimTime now, int node, NodeCommand order)
     {
-        if (order is Order.SetConfig live)
+        if (order is NodeCommand.SetConfig live)
         {
             admin!.Send(now, node, live.Change);
             return;
         }
 
         clock = now;
-        observation.Deeds?.Invoke(new Deed(now, node, -1, order.GetType().Name), observation.Digest);
-        observation.Digest.Add(World.PackEventKey(EventClass.Order, node, 0), (ulong)now.Nanoseconds, order.Number,
+        observation.Deeds?.Invoke(new DigestEntry(now, node, -1, order.GetType().Name), observation.Digest);
+        observation.Digest.Add(EventLoop.PackEventKey(EventClass.Order, node, 0), (ulong)now.Nanoseconds, order.Number,
             (ulong)order.Image);
         switch (order)
         {
-            case Order.Start when operations?.OfflineUntil(node, now) is { } back:
+            case NodeCommand.Start when operations?.OfflineUntil(node, now) is { } back:
                 // The end of a fault or migration does not shorten a time offline.
                 Take(back, node, order);
                 break;
-            case Order.Start start:
+            case NodeCommand.Start start:
                 if (!fleet.IsUp(node)) Start(now, node, start.Lost);
                 break;
-            case Order.Stop stop:
+            case NodeCommand.Stop stop:
                 startUps?.End(node);
                 if (fleet.IsUp(node)) Stop(now, node, stop.Cause);
                 else if (stop.Cause is StopCause.Outage) StayOffline(now, node);
                 if (ProcessScheduler.IsGone(node, now, spec)) fleet.ChainOf(node)?.Discard();
                 break;
-            case Order.Freeze freeze:
+            case NodeCommand.Freeze freeze:
                 fleet.Freeze(node, freeze.Until);
                 break;
-            case Order.Install:
+            case NodeCommand.Install:
                 installations!.Install(node, order.Image);
                 Report(now, node, new Notice.Installed(order.Image));
                 operations!.Installed(now, node);
                 break;
-            case Order.ForgetMigration:
+            case NodeCommand.ForgetMigration:
                 installations!.ForgetMigration(node, order.Image);
                 break;
-            case Order.BackUp backUp:
+            case NodeCommand.BackUp backUp:
                 BackUp(now, node, backUp);
                 break;
-            case Order.Restore restore:
+            case NodeCommand.Restore restore:
                 Restore(now, node, restore.Backup);
                 break;
-            case Order.DropBackup { Backup: var backup }:
+            case NodeCommand.DropBackup { Backup: var backup }:
                 waitingBackups.Remove((node, backup));
                 fleet.DropBackup(node, backup);
                 break;
-            case Order.CopyDisk copy:
+            case NodeCommand.CopyDisk copy:
                 CopyDisk(now, node, copy.From);
                 break;
-            case Order.Mend mend:
+            case NodeCommand.Mend mend:
                 fleet.DiskOf(node).Mend(mend.What);
                 Report(now, node, new Notice.Mended(mend.What));
                 break;
-            case Order.BeginAnew spork:
+            case NodeCommand.BeginAnew spork:
                 (int whose, Block root) = boot.BeginAnew(fleet, now + spork.Preparation);
                 Report(now, whose, new Notice.Sporked(root));
                 break;
-            case Order.Attend attend:
+            case NodeCommand.Attend attend:
                 attend.Act(now);
                 break;
             default:
@@ -202,7 +202,7 @@ internal sealed class Processes
             return image => (needed.IsOfExecution ? image.Execution : image.Protocol).Reads(needed.Version);
         if (why is not Notice.StoppedAtBoundary stop) return null;
         if (installations!.ImageOf(node) is not { Version: not null } own) return null;
-        if (fleet.DiskOf(node).Written?.Engine is not KeeperDisk { Beacons: [_, ..] beacons }) return null;
+        if (fleet.DiskOf(node).Written?.Engine is not ProtocolStateDisk { Beacons: [_, ..] beacons }) return null;
 
         StopControl? control = spec.Upgrade!.Strategy.StopOf(spec.Nodes[node].Role, own, Rank.Among(spec.Nodes)[node]);
         string? required = SealedBeacons.RequiredAtStop(beacons, own, stop.Boundary, control?.Beyond ?? 0);
@@ -238,9 +238,9 @@ internal sealed class Processes
     {
         if (startUps!.Begin(node, installations!.NextOf(node), now) is not { } launch) return;
         Report(now, node, new Notice.StartsUp(installations.OnDisk(node), launch.Ready - now));
-        Take(launch.Ready, node, new Order.Attend(at =>
+        Take(launch.Ready, node, new NodeCommand.Attend(at =>
         {
-            if (startUps.IsCurrent(node, launch)) Take(at, node, new Order.Start(lost));
+            if (startUps.IsCurrent(node, launch)) Take(at, node, new NodeCommand.Start(lost));
         }));
     }
 
@@ -265,7 +265,7 @@ internal sealed class Processes
         Block? root = boot.RootOf(node, lost);
         if (root is null && MigratedAt(now, node) is var migrated && migrated > now)
         {
-            Take(migrated, node, new Order.Start(lost));
+            Take(migrated, node, new NodeCommand.Start(lost));
             return;
         }
 
@@ -301,7 +301,7 @@ internal sealed class Processes
         return disk.MigratedAt;
     }
 
-    private void BackUp(SimTime now, int node, Order.BackUp order)
+    private void BackUp(SimTime now, int node, NodeCommand.BackUp order)
     {
         // Between a spork and its restart, a node has only the root, which needs no backup.
         if (boot.RootOf(node, DiskLoss.Nothing) is not null) return;
@@ -341,9 +341,9 @@ internal sealed class Processes
         DkgPeriods.Pauses(spec, role, at).Any(pause => pause.Contains(at));
 
     /// <summary>Schedules an operation on a node. A start is skipped if a fault holds the node down.</summary>
-    private void Take(SimTime due, int node, Order order)
+    private void Take(SimTime due, int node, NodeCommand order)
     {
-        if (order is not Order.Start || !ProcessScheduler.IsHeldDown(node, due, spec.NodeFaults))
+        if (order is not NodeCommand.Start || !ProcessScheduler.IsHeldDown(node, due, spec.NodeFaults))
             agenda.Push(due, EventClass.Order, node, -1, order);
         else if (operations is not null)
             Report(clock, node, new Notice.Skipped(new OperatorAction(ActionKind.Start), SkipReason.HeldDown));

@@ -29,7 +29,7 @@ internal readonly struct RunningCore
         Core = core;
         ICore chain = (core as Joiner)?.Node ?? core;
         if (chain is RoleNode node)
-            (chain, role) = (node.Chain, (node.Engine as StateKeeper)?.RoleEngine ?? node.Engine);
+            (chain, role) = (node.Chain, (node.Engine as ProtocolStateEngine)?.RoleEngine ?? node.Engine);
         (Replica, follower) = (chain as Replica, chain as Follower);
         if (role is not (ConsensusEngine or CollectionEngine or AccessEngine or VerificationEngine)) role = null;
         (access, isAlwaysSilent) = (role as AccessEngine, role is ConsensusEngine or VerificationEngine);
@@ -48,11 +48,11 @@ internal readonly struct RunningCore
     public VerificationEngine? Verifier => role as VerificationEngine;
 
     /// <summary>The node's cluster replicas, if it has a collection engine.</summary>
-    public Seats? Seats => (role as CollectionEngine)?.Seats;
+    public ClusterReplicas? Seats => (role as CollectionEngine)?.Seats;
 
     /// <summary>The node's execution engine, if any.</summary>
     public ExecutionEngine? Executor => ((Core as Joiner)?.Node ?? Core) is RoleNode node
-        ? ((node.Engine as StateKeeper)?.RoleEngine ?? node.Engine) as ExecutionEngine
+        ? ((node.Engine as ProtocolStateEngine)?.RoleEngine ?? node.Engine) as ExecutionEngine
         : null;
 
     public bool HasBuiltInEngine => role is not null || Executor is not null;
@@ -71,20 +71,20 @@ internal readonly struct RunningCore
     /// <summary>Whether the node processes a message now.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool Reads(NodeId from, Message message, bool asksAdmission) =>
-        WorthOf(from, message, asksAdmission) == Worth.Reading;
+        WorthOf(from, message, asksAdmission) == FilterResult.Reading;
 
     /// <summary>Classifies a sender's message before validation.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Worth WorthOf(NodeId from, Message message, bool asksAdmission) =>
-        !asksAdmission || Core!.Admits(from, message) ? WorthOf(message) : Worth.Nothing;
+    public FilterResult WorthOf(NodeId from, Message message, bool asksAdmission) =>
+        !asksAdmission || Core!.Admits(from, message) ? WorthOf(message) : FilterResult.Nothing;
 
     /// <inheritdoc cref="ICore.WorthOf"/>
-    private Worth WorthOf(Message message)
+    private FilterResult WorthOf(Message message)
     {
         MessageKind kind = message.CachedKind;
         if (kind.IsOfMainChain())
             return Replica?.WorthOf(message) ?? follower?.WorthOf(message) ?? Core!.WorthOf(message);
-        return StateKeeper.ReadsItself(kind) ? Core!.WorthOf(message) : role switch
+        return ProtocolStateEngine.ReadsItself(kind) ? Core!.WorthOf(message) : role switch
         {
             ConsensusEngine consensus => consensus.WorthOf(message),
             CollectionEngine collection => collection.WorthOf(message),
@@ -99,7 +99,7 @@ internal readonly struct RunningCore
     {
         MessageKind kind = message.CachedKind;
         if (kind.IsOfMainChain()) StepChain(now, new Input(InputKind.Received, from, message), into);
-        else if (role is null || StateKeeper.ReadsItself(kind))
+        else if (role is null || ProtocolStateEngine.ReadsItself(kind))
             Core!.Step(now, new Input(InputKind.Received, from, message), into);
         else if (role is ConsensusEngine consensus) consensus.Receive(now, from, message, into);
         else if (role is CollectionEngine collection) collection.Receive(now, from, message, into);

@@ -29,7 +29,7 @@ internal static class SporkRoot
     {
         Block tip = chain.At(chain.Height)!.Block;
         (Seal last, View view) = (((Payload.Main)tip.Payload!).LastSeal, Highest(tip, disks).Next);
-        var before = (KeyValueSnapshot)StateKeeper.StateOf(tip);
+        var before = (KeyValueSnapshot)ProtocolStateEngine.StateOf(tip);
         var contracts = (SystemContracts)last.Result.Contracts!;
         ServiceEvent.EpochSetup setup =
             contracts.Planner.AtSpork(before.EpochCounter + 1, view, begins, contracts.Ejected);
@@ -101,7 +101,7 @@ internal sealed class SporkStart(Snapshot snapshot, int nodes)
     public Disk Prepare(int node, Disk? left)
     {
         isDue[node] = true;
-        return Disk.Bootstrapped(snapshot.Head) with { Engine = Kept(left?.Engine as KeeperDisk) };
+        return Disk.Bootstrapped(snapshot.Head) with { Engine = Kept(left?.Engine as ProtocolStateDisk) };
     }
 
     /// <summary>Returns the root snapshot once, at a node's first start after the spork.</summary>
@@ -112,7 +112,7 @@ internal sealed class SporkStart(Snapshot snapshot, int nodes)
         return snapshot;
     }
 
-    private static KeeperDisk? Kept(KeeperDisk? left) => left is null
+    private static ProtocolStateDisk? Kept(ProtocolStateDisk? left) => left is null
         ? null
         : left with { Role = (left.Role as CollectionDisk)?.Store, Beacons = [] };
 }

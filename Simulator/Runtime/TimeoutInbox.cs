@@ -96,7 +96,7 @@ internal sealed class TimeoutInbox
     }
 
     /// <summary>Moves everything to the main event queue.</summary>
-    public void PutBack(int node, Agenda agenda)
+    public void PutBack(int node, EventScheduler agenda)
     {
         for (int i = 0; i < Arrivals; i++) agenda.PutBack(arrivals[i].ArrivalAt(node));
         Array.Clear(arrivals, 0, Arrivals);
@@ -106,7 +106,7 @@ internal sealed class TimeoutInbox
     }
 
     /// <summary>Moves the validation completions to the main event queue.</summary>
-    public void PutBackChecks(Agenda agenda)
+    public void PutBackChecks(EventScheduler agenda)
     {
         foreach (Event check in Checks.Items()) agenda.PutBack(check);
         Checks.Clear();

@@ -14,12 +14,12 @@ namespace FlowSim;
 /// processed in order, but only when the node's state is needed, or at <see cref="Next"/>. A node that leaves the view
 /// earlier skips them. Any object that may trigger an action is queued in time.
 /// </remarks>
-internal sealed class TimeoutInboxes : IQueueBypass, IGatherer
+internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
 {
     private static readonly SimDuration Instant = new(1);
 
-    private readonly Agenda agenda;
-    private readonly Fleet fleet;
+    private readonly EventScheduler agenda;
+    private readonly ProcessTable fleet;
     private readonly Processing processing;
     private readonly WorkScheduler work;
     private readonly TimeoutInbox[] inboxes;
@@ -33,7 +33,7 @@ internal sealed class TimeoutInboxes : IQueueBypass, IGatherer
     private bool isBehind;
 
     private TimeoutInboxes(
-        RunSpec spec, Agenda agenda, Fleet fleet, Links links, Processing processing, WorkScheduler work)
+        RunSpec spec, EventScheduler agenda, ProcessTable fleet, Links links, Processing processing, WorkScheduler work)
     {
         (this.agenda, this.fleet, this.processing, this.work) = (agenda, fleet, processing, work);
         inboxes = new TimeoutInbox[spec.Nodes.Count];
@@ -65,7 +65,7 @@ internal sealed class TimeoutInboxes : IQueueBypass, IGatherer
     /// <remarks>A Byzantine node, or one that lost its safety data, may send objects whose rejection is reported. After
     /// a spork, objects of two chains may mix. With ejections or message formats, whether an object is read depends on
     /// when it is processed.</remarks>
-    public static TimeoutInboxes? Of(RunSpec spec, Seams seams, Agenda agenda, Fleet fleet, Links links,
+    public static TimeoutInboxes? Of(RunSpec spec, TestHooks seams, EventScheduler agenda, ProcessTable fleet, Links links,
         Processing processing, WorkScheduler work) =>
         spec is { Liars.Count: 0, MayEject: false } && seams.KeepsNodes && spec.Upgrade is not { MaySpork: true }
         && spec.Upgrade?.AllImagesRead(MessageKind.Timeout) != false
@@ -257,7 +257,7 @@ internal sealed class TimeoutInboxes : IQueueBypass, IGatherer
     /// worker.</summary>
     private bool Begins(in Copy copy, int node, Replica core)
     {
-        if (core.WorthOf(copy.Message) != Worth.Reading) return false;
+        if (core.WorthOf(copy.Message) != FilterResult.Reading) return false;
         int from = copy.Message.Signer.Index;
         if (processing.Checked(copy.At, node, from, copy.Message) is not { } done) return false;
         if (done == SimTime.Never) throw new UnreachableException("a timeout object was dropped unseen");
@@ -316,7 +316,7 @@ internal sealed class TimeoutInboxes : IQueueBypass, IGatherer
         for (long number = Math.Max(vigil.Seen, broadcasts.First); number < broadcasts.End; number++)
         {
             Message.Timeout timeout = broadcasts[number];
-            if (timeout.Tick > 0 && core?.WorthOf(timeout) != Worth.Reading) continue;
+            if (timeout.Tick > 0 && core?.WorthOf(timeout) != FilterResult.Reading) continue;
             if (broadcasts.TryTake(number, node, out Copy copy)) inboxes[node].Add(copy);
         }
 

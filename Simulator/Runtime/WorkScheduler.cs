@@ -4,10 +4,10 @@ using FlowSim.Network;
 namespace FlowSim;
 
 /// <summary>Classifies a message at a node before validation.</summary>
-internal delegate Worth Appraisal(int node, int from, Message message);
+internal delegate FilterResult MessageFilter(int node, int from, Message message);
 
 /// <summary>Schedules the completion of nodes' time-consuming work.</summary>
-internal sealed class WorkScheduler(Agenda agenda, Processing processing, Appraisal worthOf, int nodes)
+internal sealed class WorkScheduler(EventScheduler agenda, Processing processing, MessageFilter worthOf, int nodes)
 {
     /// <summary>When each node finishes persisting its last view change; it signs nothing until then.</summary>
     private readonly SimTime[] viewPersisted = new SimTime[nodes];
@@ -49,10 +49,10 @@ internal sealed class WorkScheduler(Agenda agenda, Processing processing, Apprai
     {
         while (processing.TryGoOn(node, done, out int from, out Message? next))
         {
-            Worth worth = worthOf(node, from, next);
-            if (worth is Worth.Reading or Worth.Caching)
+            FilterResult worth = worthOf(node, from, next);
+            if (worth is FilterResult.Reading or FilterResult.Caching)
             {
-                SimTime end = worth == Worth.Caching ? now : processing.CheckEnd(now, node, from, next);
+                SimTime end = worth == FilterResult.Caching ? now : processing.CheckEnd(now, node, from, next);
                 agenda.PushChecked(end, node, from, next);
                 return;
             }

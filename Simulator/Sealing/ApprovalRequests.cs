@@ -20,7 +20,7 @@ internal sealed class ApprovalRequests(EngineStart start, SealingSpec spec, SimT
     /// <summary>How many of the lowest unsealed heights never have their requests suspended.</summary>
     private const ulong ProbedHeights = 20;
 
-    private readonly Luck.Purpose blackouts = start.Luck.For("blackout of an approval request").About(start.Key)
+    private readonly KeyedRandom.Purpose blackouts = start.Luck.For("blackout of an approval request").About(start.Key)
         .About(unchecked((ulong)startedAt.Nanoseconds));
 
     private readonly PriorityQueue<Lack, (SimTime Until, long Order)> waiting = new();
@@ -68,7 +68,7 @@ internal sealed class ApprovalRequests(EngineStart start, SealingSpec spec, SimT
     {
         if (!IsLacking(lack, tree)) return;
         long span = spec.LongestBlackout.Nanoseconds - spec.ShortestBlackout.Nanoseconds;
-        long drawn = Luck.Below(blackouts.Draw(lack.Key, (ulong)lack.Attempt), span + 1);
+        long drawn = KeyedRandom.Below(blackouts.Draw(lack.Key, (ulong)lack.Attempt), span + 1);
         SimDuration blackout = spec.ShortestBlackout + new SimDuration(drawn);
         if (lack.Attempt < Attempts || spec.RepeatsAllRequests || IsProbed(lack, tree))
             waiting.Enqueue(lack, (now + blackout, order++));

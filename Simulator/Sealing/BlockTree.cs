@@ -7,7 +7,7 @@ internal sealed class TreeBlock(Block block, TreeBlock? parent, Seal lastSeal)
     private const int ScannedReceipts = 32;
 
     private HashSet<ulong>? receipts;
-    private Few<IncorporatedResult> incorporated;
+    private SmallList<IncorporatedResult> incorporated;
 
     public Block Block => block;
 

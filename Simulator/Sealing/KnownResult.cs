@@ -6,10 +6,10 @@ internal sealed class KnownResult(ExecutionResult result)
     private readonly int chunks = result.Chunks.Items().Length;
 
     /// <summary>The blocks that include receipts for the result.</summary>
-    private Few<TreeBlock> includedIn;
+    private SmallList<TreeBlock> includedIn;
 
-    private Few<KnownResult> children;
-    private Few<IncorporatedResult> incorporations;
+    private SmallList<KnownResult> children;
+    private SmallList<IncorporatedResult> incorporations;
     private NodeBits signers;
 
     /// <summary>The approvals, each packed as chunk index and approver in one number.</summary>

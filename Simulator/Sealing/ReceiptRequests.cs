@@ -10,7 +10,7 @@ namespace FlowSim.Sealing;
 /// </remarks>
 internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTime startedAt)
 {
-    private readonly Luck.Purpose choice = start.Luck.For("whom to ask for receipts").About(start.Key)
+    private readonly KeyedRandom.Purpose choice = start.Luck.For("whom to ask for receipts").About(start.Key)
         .About(unchecked((ulong)startedAt.Nanoseconds));
 
     private readonly List<Wanted> wanted = [];
@@ -86,7 +86,7 @@ internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTi
             [.. start.Roster.Of(Role.Execution).Where(one => Roster.IsAsked(one, finalized.State))];
         if (due.Count == 0 || executors.Count == 0) return;
         ulong occasion = unchecked((ulong)now.Nanoseconds);
-        NodeId executor = executors[(int)Luck.Below(choice.Draw(occasion), executors.Count)];
+        NodeId executor = executors[(int)KeyedRandom.Below(choice.Draw(occasion), executors.Count)];
         ulong nonce = choice.Draw(occasion, 1);
         requests.Open(now, nonce, due);
         into.Send(executor, new Message.Pipeline.ReceiptRequest(due, nonce));

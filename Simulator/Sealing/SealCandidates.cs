@@ -40,22 +40,22 @@ internal sealed class SealCandidates
     private Height Sealed => tree.SealedHeight;
 
     /// <summary>Whether a receipt needs processing.</summary>
-    public Worth WorthOf(ExecutionReceipt receipt)
+    public FilterResult WorthOf(ExecutionReceipt receipt)
     {
-        if (receipt.Result.Height <= Sealed) return Worth.NothingEver;
+        if (receipt.Result.Height <= Sealed) return FilterResult.NothingEver;
         bool isKnown = Results.Find(receipt.Result.Id) is { } known
             ? known.IsSignedBy(receipt.Executor)
             : pending.Contains(receipt);
-        return isKnown ? Worth.Nothing : Worth.Reading;
+        return isKnown ? FilterResult.Nothing : FilterResult.Reading;
     }
 
     /// <summary>Whether an approval needs processing. The caller must check for sealed blocks.</summary>
-    public Worth WorthOf(ResultApproval approval)
+    public FilterResult WorthOf(ResultApproval approval)
     {
         bool isKnown = Results.Find(approval.ResultId) is { } known
             ? known.IsApprovedBy(approval.Chunk, approval.Approver) || cache.Contains(approval)
             : cache.Contains(approval);
-        return isKnown ? Worth.Nothing : Worth.Reading;
+        return isKnown ? FilterResult.Nothing : FilterResult.Reading;
     }
 
     /// <summary>Handles a receipt received outside a block.</summary>

@@ -9,7 +9,7 @@ namespace FlowSim.Upgrades;
 /// <param name="databaseOf">An execution node's database; null until it has one.</param>
 /// <param name="tolerated">How many verification nodes may refuse a chunk without preventing its seal.</param>
 internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwaps releases, RunbookRun? runbook,
-    Func<int, IExecutionDatabase?> databaseOf, Func<int> tolerated, Luck luck)
+    Func<int, IExecutionDatabase?> databaseOf, Func<int> tolerated, KeyedRandom luck)
 {
     /// <summary>How often operators poll the chain and their nodes.</summary>
     private static readonly SimDuration Interval = SimDuration.FromMilliseconds(500);
@@ -124,7 +124,7 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
         {
             executors[node].IsAutomatic = place < drain.AutoUpgrades;
             if (!context.Restarts.IsUp(node)) continue;
-            context.Give(now, node, new Order.Stop(StopCause.Crash));
+            context.Give(now, node, new NodeCommand.Stop(StopCause.Crash));
             context.Restarts.StartAfter(context.Delays.Downtime(node), now, node);
         }
     }
@@ -150,10 +150,10 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
         Report(now, why);
         (phase, graceEnd) = (Phase.AwaitingVerifiers, now + drain.Window + drain.Grace);
         deadline = now + drain.LongestWait;
-        (Luck.Purpose turns, ulong[] keys) = (luck.For("turn in a drain"), NodeSpec.Keys(context.Nodes));
+        (KeyedRandom.Purpose turns, ulong[] keys) = (luck.For("turn in a drain"), NodeSpec.Keys(context.Nodes));
         foreach ((int place, int node) in Old(Role.Verification).Where(TakesPart).Reverse().Index())
         {
-            SimTime due = now + new SimDuration(Luck.Below(turns.Draw(keys[node]), drain.Window.Nanoseconds + 1));
+            SimTime due = now + new SimDuration(KeyedRandom.Below(turns.Draw(keys[node]), drain.Window.Nanoseconds + 1));
             verifiers.Add((node, place < drain.Absent ? due + drain.AbsentFor : due,
                 context.Actions.Open(node, new OperatorAction(ActionKind.Release))));
         }
@@ -165,7 +165,7 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
         {
             action.Done();
             if (!IsOld(node)) continue;
-            context.Restarts.Rework(now, node, [new Order.Install(Release.Image)]);
+            context.Restarts.Rework(now, node, [new NodeCommand.Install(Release.Image)]);
             Busy(context.Restarts.DueAt(node));
         }
 
@@ -195,7 +195,7 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
         if (context.Chain.Sealed.Next < Height || hasEarlyExecutor || !Old(Role.Execution).All(TakesPart)) return;
         foreach (int node in Repairs.EmergencySealer(context))
         {
-            context.Restarts.Rework(now, node, [new Order.Mend(Remedy.EmergencySealing)]);
+            context.Restarts.Rework(now, node, [new NodeCommand.Mend(Remedy.EmergencySealing)]);
             Busy(context.Restarts.DueAt(node));
         }
     }
@@ -209,7 +209,7 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
             bool isUp = context.Restarts.IsUp(node);
             if (!isUp && !executors[node].HasExited) continue;
             executors[node].IsReleased = true;
-            context.Give(now, node, new Order.Stop(StopCause.Outdated));
+            context.Give(now, node, new NodeCommand.Stop(StopCause.Outdated));
             if (!isUp) releases.Stopped(now, node, IsNew);
             Busy(now + context.Delays.SwapDelay(node, Release.Image));
         }

@@ -175,11 +175,11 @@ internal sealed class Incidents
     /// <remarks>After an install or restart, its operator ignores earlier upgrade announcements.</remarks>
     private void Act(SimTime now, int node, List<Duty> duties, List<Duty> later)
     {
-        List<Order> orders = [];
+        List<NodeCommand> orders = [];
         foreach (int image in duties.Select(duty => duty.Step.Image).OfType<int>())
         {
             context.Announcements.Revoke(node, now);
-            if (orders.Count > 0 || IsOther(node, image)) orders.Add(new Order.Install(image));
+            if (orders.Count > 0 || IsOther(node, image)) orders.Add(new NodeCommand.Install(image));
         }
 
         int lastImage = duties.Concat(later.OrderBy(duty => duty.Step.After)).Select(duty => duty.Step.Image)
@@ -197,7 +197,7 @@ internal sealed class Incidents
 
     /// <summary>The operations of a step's remedy, if it has one. Reports a step that cannot take effect.</summary>
     /// <param name="lastImage">The image that the node has after all steps.</param>
-    private Order[] RepairOf(SimTime now, int node, Duty duty, int lastImage)
+    private NodeCommand[] RepairOf(SimTime now, int node, Duty duty, int lastImage)
     {
         if (duty.Step.What is not { } remedy) return [];
         if (remedy is Remedy.RollBack && !rollBack.IsNeededFor(node, lastImage))

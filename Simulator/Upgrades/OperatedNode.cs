@@ -113,7 +113,7 @@ public sealed class OperatedNode
     private IExecutionDatabase? Database => run.DatabaseOf(Index);
 
     /// <summary>A uniformly distributed time, which depends only on the seed, the purpose and the node.</summary>
-    public TimeSpan Draw(string purpose, TimeSpan most) => Operators.SpanOf(new SimDuration(Luck.Below(
+    public TimeSpan Draw(string purpose, TimeSpan most) => Operators.SpanOf(new SimDuration(KeyedRandom.Below(
         run.Luck.For(purpose).Draw(Mix64.OfText(Name)), Operators.DurationOf(most, "a draw's limit").Nanoseconds + 1)));
 
     /// <summary>Stops the node, and starts it with the rollout's image.</summary>
@@ -130,7 +130,7 @@ public sealed class OperatedNode
         }
 
         previous ??= context.Installations.Running(Index);
-        return [new Order.Install(run.Rollout.Image)];
+        return [new NodeCommand.Install(run.Rollout.Image)];
     });
 
     /// <summary>As <see cref="Upgrade"/>, but with the image on the node's disk.</summary>
@@ -147,8 +147,8 @@ public sealed class OperatedNode
     {
         if (previous is not { } image) return null;
         HasOrder = false;
-        Order install = new Order.Install(image);
-        return Role is Role.Execution ? [new Order.Mend(Remedy.RollBack), install] : [install];
+        NodeCommand install = new NodeCommand.Install(image);
+        return Role is Role.Execution ? [new NodeCommand.Mend(Remedy.RollBack), install] : [install];
     });
 
     /// <summary>Sets an execution node's manual stop, at which the process stays up. A restart erases it.</summary>
@@ -181,7 +181,7 @@ public sealed class OperatedNode
     }
 
     /// <param name="work">What to do while the node is down; null to leave it running.</param>
-    private SimEvent Rework(TimeSpan? downtime, bool isPaused, Func<SimTime, Order[]?> work)
+    private SimEvent Rework(TimeSpan? downtime, bool isPaused, Func<SimTime, NodeCommand[]?> work)
     {
         if (!run.HasBegun)
             throw new ProcedureMistake($"it restarted {Name} too early; first write 'yield return operators.Begin'");

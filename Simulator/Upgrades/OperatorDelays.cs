@@ -11,12 +11,12 @@ internal sealed class OperatorDelays
     private readonly ulong[] keys;
     private readonly ulong[] operators;
     private readonly ulong[] restarts;
-    private readonly Luck.Purpose downtime;
-    private readonly Luck.Purpose swap;
-    private readonly Luck.Purpose asleep;
-    private readonly Luck.Purpose diagnoses;
+    private readonly KeyedRandom.Purpose downtime;
+    private readonly KeyedRandom.Purpose swap;
+    private readonly KeyedRandom.Purpose asleep;
+    private readonly KeyedRandom.Purpose diagnoses;
 
-    public OperatorDelays(OperatorSpec spec, IReadOnlyList<NodeSpec> nodes, Luck luck)
+    public OperatorDelays(OperatorSpec spec, IReadOnlyList<NodeSpec> nodes, KeyedRandom luck)
     {
         (this.spec, this.nodes) = (spec, nodes);
         keys = NodeSpec.Keys(nodes);
@@ -54,7 +54,7 @@ internal sealed class OperatorDelays
     private SimDuration ByOperator(int node, ulong occasion)
     {
         var delay = new SimDuration(spec.SwapDelay.Value(swap.About(keys[node]).Draw(occasion)));
-        bool sleeps = Luck.Below(asleep.Draw(operators[node], occasion), Million) < spec.AsleepPerMillion;
+        bool sleeps = KeyedRandom.Below(asleep.Draw(operators[node], occasion), Million) < spec.AsleepPerMillion;
         return sleeps ? delay + new SimDuration(spec.Asleep.Value(asleep.Draw(operators[node], occasion, 1))) : delay;
     }
 }

@@ -77,7 +77,7 @@ internal sealed record CrashRate(Role Role, SimDuration MeanBetween);
 /// <param name="SharePerMillion">Share of the operators, or nodes.</param>
 /// <param name="Delay">Time from the announcement to the upgrade.</param>
 [StoredAs("Habit")]
-internal sealed record Habit(long SharePerMillion, Quantiles Delay)
+internal sealed record AdoptionClass(long SharePerMillion, Quantiles Delay)
 {
     private const long Hour = 3600 * SimDuration.NanosecondsPerSecond;
 
@@ -169,49 +169,49 @@ internal sealed record RecoveryStep(NodeSet Nodes, SimDuration After, int? Image
 /// <summary>An operation on a node, caused by a fault or by its operator.</summary>
 /// <param name="Number">Identifies the order type in the trace digest; a new type takes the next number.</param>
 /// <param name="Image">The order's image index or remedy; it also enters the trace digest.</param>
-internal abstract record Order(ulong Number, int Image = 0)
+internal abstract record NodeCommand(ulong Number, int Image = 0)
 {
     /// <summary>Starts the process, unless it is running.</summary>
     /// <param name="Lost">The data lost from the disk before the start.</param>
-    public sealed record Start(DiskLoss Lost = DiskLoss.Nothing) : Order(0);
+    public sealed record Start(DiskLoss Lost = DiskLoss.Nothing) : NodeCommand(0);
 
     /// <summary>Stops the process, if it is running.</summary>
-    public sealed record Stop(StopCause Cause) : Order(1);
+    public sealed record Stop(StopCause Cause) : NodeCommand(1);
 
     /// <summary>Pauses the process.</summary>
-    public sealed record Freeze(SimTime Until) : Order(2);
+    public sealed record Freeze(SimTime Until) : NodeCommand(2);
 
     /// <summary>Installs an image for the next process to run.</summary>
-    public sealed record Install(int Image) : Order(3, Image);
+    public sealed record Install(int Image) : NodeCommand(3, Image);
 
     /// <summary>Takes a backup of the disk.</summary>
     /// <param name="Backup">The backup's ID within the node.</param>
     /// <param name="WaitsForState">Whether to postpone the backup until the node has bootstrapped.</param>
-    public sealed record BackUp(int Backup, bool WaitsForState = false) : Order(4);
+    public sealed record BackUp(int Backup, bool WaitsForState = false) : NodeCommand(4);
 
     /// <summary>Replaces the disk with a backup, which is then discarded.</summary>
-    public sealed record Restore(int Backup) : Order(5);
+    public sealed record Restore(int Backup) : NodeCommand(5);
 
     /// <summary>Discards a backup.</summary>
-    public sealed record DropBackup(int Backup) : Order(11);
+    public sealed record DropBackup(int Backup) : NodeCommand(11);
 
     /// <summary>Runs an operator's callback, which may issue further orders.</summary>
     /// <param name="Act">Receives the current time.</param>
-    public sealed record Attend(Action<SimTime> Act) : Order(6);
+    public sealed record Attend(Action<SimTime> Act) : NodeCommand(6);
 
     /// <summary>Replaces the disk with a copy of another node's.</summary>
-    public sealed record CopyDisk(int From) : Order(7);
+    public sealed record CopyDisk(int From) : NodeCommand(7);
 
     /// <summary>Makes the node skip the database migration for the image's version from now on.</summary>
-    public sealed record ForgetMigration(int Image) : Order(9, Image);
+    public sealed record ForgetMigration(int Image) : NodeCommand(9, Image);
 
     /// <summary>Repairs the disk of a stopped node.</summary>
-    public sealed record Mend(Remedy What) : Order(10, (int)What);
+    public sealed record Mend(Remedy What) : NodeCommand(10, (int)What);
 
     /// <summary>Sends the values of a live change to the process.</summary>
-    public sealed record SetConfig(int Change) : Order(12);
+    public sealed record SetConfig(int Change) : NodeCommand(12);
 
     /// <summary>Spork: gives all nodes, which must be stopped, one new root. Any node can receive the order.</summary>
     /// <param name="Preparation">How much later the new epoch is scheduled to begin.</param>
-    public sealed record BeginAnew(SimDuration Preparation) : Order(8);
+    public sealed record BeginAnew(SimDuration Preparation) : NodeCommand(8);
 }

@@ -14,7 +14,7 @@ internal abstract record Pace
     /// <param name="decider">The key of a node, or of an operator who decides for several.</param>
     /// <param name="lots">Draws the adoption class.</param>
     /// <param name="delays">Draws the delay.</param>
-    public abstract SimDuration? After(ulong decider, Luck.Purpose lots, Luck.Purpose delays);
+    public abstract SimDuration? After(ulong decider, KeyedRandom.Purpose lots, KeyedRandom.Purpose delays);
 
     /// <summary>Upgrade times that are uniformly distributed over a period.</summary>
     /// <param name="Length">Zero means all at once.</param>
@@ -22,22 +22,22 @@ internal abstract record Pace
     {
         public override SimDuration? Everybody => Length;
 
-        public override SimDuration? After(ulong decider, Luck.Purpose lots, Luck.Purpose delays) =>
-            new SimDuration(Luck.Below(delays.Draw(decider), Length.Nanoseconds + 1));
+        public override SimDuration? After(ulong decider, KeyedRandom.Purpose lots, KeyedRandom.Purpose delays) =>
+            new SimDuration(KeyedRandom.Below(delays.Draw(decider), Length.Nanoseconds + 1));
     }
 
     /// <summary>A mixture of adoption classes; a node or operator in none never upgrades.</summary>
     /// <param name="Shares">Each class's share and delay.</param>
-    public sealed record Habits(IReadOnlyList<Habit> Shares) : Pace
+    public sealed record Habits(IReadOnlyList<AdoptionClass> Shares) : Pace
     {
         private const long Million = 1_000_000;
 
         public override SimDuration? Everybody => null;
 
-        public override SimDuration? After(ulong decider, Luck.Purpose lots, Luck.Purpose delays)
+        public override SimDuration? After(ulong decider, KeyedRandom.Purpose lots, KeyedRandom.Purpose delays)
         {
-            long lot = Luck.Below(lots.Draw(decider), Million);
-            foreach (Habit habit in Shares)
+            long lot = KeyedRandom.Below(lots.Draw(decider), Million);
+            foreach (AdoptionClass habit in Shares)
             {
                 if (lot < habit.SharePerMillion) return new SimDuration(habit.Delay.Value(delays.Draw(decider)));
                 lot -= habit.SharePerMillion;

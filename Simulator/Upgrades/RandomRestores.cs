@@ -25,14 +25,14 @@ internal sealed record RestoreRate(
     /// <param name="ages">The node's random stream, from <see cref="AgesUnder"/>.</param>
     /// <param name="at">When the restore is due.</param>
     /// <param name="count">The number of the node's earlier restores.</param>
-    internal SimTime BackupTime(Luck.Purpose ages, SimTime at, ulong count) => Before(at, DrawAge(ages, count));
+    internal SimTime BackupTime(KeyedRandom.Purpose ages, SimTime at, ulong count) => Before(at, DrawAge(ages, count));
 
     /// <summary>The age of the backup for a restore, which may reach back before the run.</summary>
-    internal SimDuration DrawAge(Luck.Purpose ages, ulong count) =>
-        YoungestBackup + new SimDuration(Luck.Below(ages.Draw(count), (OldestBackup - YoungestBackup).Nanoseconds + 1));
+    internal SimDuration DrawAge(KeyedRandom.Purpose ages, ulong count) =>
+        YoungestBackup + new SimDuration(KeyedRandom.Below(ages.Draw(count), (OldestBackup - YoungestBackup).Nanoseconds + 1));
 
     /// <summary>A seed's random stream of backup ages, which is keyed by node and count.</summary>
-    internal static Luck.Purpose AgesUnder(Luck luck) => luck.For(Ages);
+    internal static KeyedRandom.Purpose AgesUnder(KeyedRandom luck) => luck.For(Ages);
 
     internal static SimTime Before(SimTime at, SimDuration by) => at - SimTime.Zero > by ? at - by : SimTime.Zero;
 }
@@ -47,18 +47,18 @@ internal sealed class RandomRestores
     private readonly OperatorSpec operators;
     private readonly IReadOnlyList<NodeSpec> nodes;
     private readonly Operations operations;
-    private readonly Action<SimTime, int, Order> give;
+    private readonly Action<SimTime, int, NodeCommand> give;
     private readonly Func<Role, SimTime, bool> isSpared;
     private readonly ulong[] keys;
-    private readonly Luck luck;
+    private readonly KeyedRandom luck;
     private readonly EventTimes times;
-    private readonly Luck.Purpose downtimes;
+    private readonly KeyedRandom.Purpose downtimes;
 
     /// <summary>The first backup number for random restores; lower numbers belong to scripted ones.</summary>
     private readonly int firstBackup;
 
-    public RandomRestores(RestoreRate rate, UpgradeSpec spec, IReadOnlyList<NodeSpec> nodes, Luck luck,
-        Operations operations, Action<SimTime, int, Order> give, Func<Role, SimTime, bool> isSpared)
+    public RandomRestores(RestoreRate rate, UpgradeSpec spec, IReadOnlyList<NodeSpec> nodes, KeyedRandom luck,
+        Operations operations, Action<SimTime, int, NodeCommand> give, Func<Role, SimTime, bool> isSpared)
     {
         this.isSpared = isSpared;
         (this.rate, this.nodes, this.operations, this.give) = (rate, nodes, operations, give);
@@ -77,7 +77,7 @@ internal sealed class RandomRestores
     {
         SimTime at = times.Next(luck, keys[node], last, (ulong)count);
         if (at >= rate.During.Until) return;
-        give(RestoreRate.Before(at, rate.OldestBackup), node, new Order.Attend(_ =>
+        give(RestoreRate.Before(at, rate.OldestBackup), node, new NodeCommand.Attend(_ =>
         {
             if (at >= rate.During.From && !isSpared(nodes[node].Role, at)) Schedule(node, at, count);
             Await(node, at, count + 1);
@@ -89,8 +89,8 @@ internal sealed class RandomRestores
         var downtime = new SimDuration(
             operators.DowntimeOf(nodes[node].Role).Value(downtimes.Draw(keys[node], (ulong)count)));
         int backup = firstBackup + count;
-        Luck.Purpose ages = RestoreRate.AgesUnder(luck).About(keys[node]);
-        give(rate.BackupTime(ages, at, (ulong)count), node, new Order.BackUp(backup, WaitsForState: true));
-        give(at, node, new Order.Attend(now => operations.Restore(now, node, backup, downtime)));
+        KeyedRandom.Purpose ages = RestoreRate.AgesUnder(luck).About(keys[node]);
+        give(rate.BackupTime(ages, at, (ulong)count), node, new NodeCommand.BackUp(backup, WaitsForState: true));
+        give(at, node, new NodeCommand.Attend(now => operations.Restore(now, node, backup, downtime)));
     }
 }

@@ -18,7 +18,7 @@ internal sealed record RealTimeHeights(Height Boundary, ulong Before, ulong Afte
     public Behaviour Raised { get; init; }
 
     /// <summary>The rules that any verifier applies to a chunk; null if its image decides.</summary>
-    public Behaviour? RulesFor(Luck.Purpose chance, Height height, ulong content, bool isSystem) =>
+    public Behaviour? RulesFor(KeyedRandom.Purpose chance, Height height, ulong content, bool isSystem) =>
         height.Value + Before < Boundary.Value || height.Value >= Boundary.Value + After
             || Real.OnChunk(isSystem).Differs(chance, content) ? null
         : height < Boundary ? Behaviour.Specified

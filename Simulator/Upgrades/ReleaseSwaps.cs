@@ -108,7 +108,7 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
         if (starts && (TryFollow(swap) || swap.Range is not null || runbook is not null))
         {
             installing[swap.Node] = swap.Image;
-            context.Give(now, swap.Node, new Order.Install(swap.Image));
+            context.Give(now, swap.Node, new NodeCommand.Install(swap.Image));
         }
         else
         {

@@ -95,7 +95,7 @@ internal sealed partial class Repairs
     {
         foreach (int node in Executing.Where(node => actsAt[node] is null))
         {
-            Order.Install install = Install(now, node);
+            NodeCommand.Install install = Install(now, node);
             bool isRunning = context.Installations.Running(node) == install.Image;
             if (isRunning && context.Installations.OnDisk(node) != install.Image) context.Give(now, node, install);
         }

@@ -46,9 +46,9 @@ internal sealed partial class Repairs(
 
     /// <summary>The operations of a remedy, in the runbook and in scripts.</summary>
     /// <remarks>Verifying again needs more workers, as each chunk of a deleted result blocks one.</remarks>
-    public static Order[] OrdersFor(Remedy remedy) => remedy is Remedy.VerifyAgain
-        ? [new Order.Mend(remedy), new Order.Mend(Remedy.MoreChunkWorkers)]
-        : [new Order.Mend(remedy)];
+    public static NodeCommand[] OrdersFor(Remedy remedy) => remedy is Remedy.VerifyAgain
+        ? [new NodeCommand.Mend(remedy), new NodeCommand.Mend(Remedy.MoreChunkWorkers)]
+        : [new NodeCommand.Mend(remedy)];
 
     /// <summary>Whether a runbook step is still under way at some node.</summary>
     public bool IsBusy(SimTime now)
@@ -207,7 +207,7 @@ internal sealed partial class Repairs(
         rolledBack.Remove(node);
         behind.Add(node);
         Act(now, node, due => diagnosis.BestMatch(except: node) is { } from
-            ? [new Order.CopyDisk(from), .. RollBack(due, from)]
+            ? [new NodeCommand.CopyDisk(from), .. RollBack(due, from)]
             : null);
     }
 
@@ -224,14 +224,14 @@ internal sealed partial class Repairs(
     private void Align(SimTime now, int node)
     {
         if (!context.Chain.HasRoot(node) && !plan.HasOldRules && !plan.IsWithdrawn) return;
-        Order.Install install = Install(now, node);
+        NodeCommand.Install install = Install(now, node);
         Manage(node);
         if (context.Installations.Running(node) != install.Image || context.Restarts.IsAbandoned(node))
             Act(now, node, due => [Install(due, node)]);
         else if (context.Installations.OnDisk(node) != install.Image) context.Give(now, node, install);
     }
 
-    private Order.Install Install(SimTime now, int node) =>
+    private NodeCommand.Install Install(SimTime now, int node) =>
         new(context.Nodes[node].Role is Role.Execution or Role.Verification
             ? plan.ImageFor(diagnosis.NextOf(node), now)
             : logs[node].IsOutdated ? context.Spec.Runbook!.Release
@@ -239,21 +239,21 @@ internal sealed partial class Repairs(
 
     /// <summary>The operations that roll back a node's database (or a copy of it) and install the image for its next
     /// block.</summary>
-    private Order[] RollBack(SimTime now, int node)
+    private NodeCommand[] RollBack(SimTime now, int node)
     {
         bool keepsRelease = IsInTurn && now < busyUntil && plan is { IsRolling: false, HasOldRules: true };
         int image = keepsRelease ? context.Spec.Runbook!.Release : plan.ImageFor(diagnosis.AfterRollBack(node), now);
-        return [.. OrdersFor(Remedy.RollBack), new Order.Install(image)];
+        return [.. OrdersFor(Remedy.RollBack), new NodeCommand.Install(image)];
     }
 
     /// <summary>After the operator's response time, stops a node, applies the operations that <c>orders</c> returns at
     /// that time, and restarts it unless <c>isHeld</c>. If <c>orders</c> returns null, the node is left
     /// untouched.</summary>
-    private void Act(SimTime now, int node, Func<SimTime, Order[]?> orders, bool isHeld = false) =>
+    private void Act(SimTime now, int node, Func<SimTime, NodeCommand[]?> orders, bool isHeld = false) =>
         ActAt(now + context.Delays.Response(node, occasion), node, orders, isHeld);
 
     /// <param name="keepsLog">Whether the node keeps its results, so that what its log says of them stays true.</param>
-    private void ActAt(SimTime at, int node, Func<SimTime, Order[]?> orders, bool isHeld = false, bool keepsLog = false)
+    private void ActAt(SimTime at, int node, Func<SimTime, NodeCommand[]?> orders, bool isHeld = false, bool keepsLog = false)
     {
         actsAt[node] = at;
         turns.Stops(node, at);

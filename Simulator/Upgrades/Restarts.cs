@@ -10,7 +10,7 @@ internal sealed class Restarts
 
     private readonly OperatorDelays delays;
     private readonly Func<int, SimTime, bool> canStart;
-    private readonly Action<SimTime, int, Order> give;
+    private readonly Action<SimTime, int, NodeCommand> give;
     private readonly int[] planned;
     private readonly bool[] isUp;
     private readonly SimTime[] lastStart;
@@ -28,7 +28,7 @@ internal sealed class Restarts
     /// <param name="canStart">Whether a node can start at a given time.</param>
     /// <param name="give">Schedules an order for a node.</param>
     public Restarts(
-        int nodes, OperatorDelays delays, Func<int, SimTime, bool> canStart, Action<SimTime, int, Order> give)
+        int nodes, OperatorDelays delays, Func<int, SimTime, bool> canStart, Action<SimTime, int, NodeCommand> give)
     {
         (this.delays, this.canStart, this.give) = (delays, canStart, give);
         (planned, isUp, lastStart, due) = (new int[nodes], new bool[nodes], new SimTime[nodes], new SimTime[nodes]);
@@ -65,11 +65,11 @@ internal sealed class Restarts
     public void Abandon(int node) => due[node] = SimTime.Never;
 
     /// <summary>Stops a node, applies the given operations, and leaves it down.</summary>
-    public void Hold(SimTime now, int node, IReadOnlyList<Order> orders)
+    public void Hold(SimTime now, int node, IReadOnlyList<NodeCommand> orders)
     {
-        if (orders.Any(order => order is Order.Mend { What: Remedy.RollBack })) RolledBack.Add(node);
-        give(now, node, new Order.Stop(StopCause.Plan));
-        foreach (Order order in orders) give(now, node, order);
+        if (orders.Any(order => order is NodeCommand.Mend { What: Remedy.RollBack })) RolledBack.Add(node);
+        give(now, node, new NodeCommand.Stop(StopCause.Plan));
+        foreach (NodeCommand order in orders) give(now, node, order);
         planned[node]++;
         Abandon(node);
     }
@@ -90,7 +90,7 @@ internal sealed class Restarts
 
     /// <summary>Stops a node, applies the given operations, and schedules its restart.</summary>
     /// <param name="downtime">Null to draw one.</param>
-    public void Rework(SimTime now, int node, IReadOnlyList<Order> orders, SimDuration? downtime = null)
+    public void Rework(SimTime now, int node, IReadOnlyList<NodeCommand> orders, SimDuration? downtime = null)
     {
         Hold(now, node, orders);
         StartAfter(downtime ?? delays.Downtime(node), now, node);
@@ -113,19 +113,19 @@ internal sealed class Restarts
             delay = SimDuration.FromSeconds(1);
         int own = ++planned[node];
         due[node] = SimTime.Max(now + delay, offlineUntil[node]);
-        give(due[node], node, new Order.Attend(Start));
+        give(due[node], node, new NodeCommand.Attend(Start));
 
         void Start(SimTime at)
         {
             bool starts = own == planned[node] && !isUp[node];
             if (starts && IsKeptOffline(node, at))
             {
-                give(offlineUntil[node], node, new Order.Attend(Start));
+                give(offlineUntil[node], node, new NodeCommand.Attend(Start));
                 return;
             }
 
             before?.Invoke(at, starts);
-            if (starts) give(at, node, new Order.Start());
+            if (starts) give(at, node, new NodeCommand.Start());
         }
     }
 }
@@ -166,7 +166,7 @@ internal sealed class Announcements(Installations installations, int nodes)
 /// <param name="Report">Emits a trace event.</param>
 internal sealed record OperatorContext(
     UpgradeSpec Spec, IReadOnlyList<NodeSpec> Nodes, Installations Installations, ChainView Chain,
-    OperatorDelays Delays, Restarts Restarts, Action<SimTime, int, Order> Give,
+    OperatorDelays Delays, Restarts Restarts, Action<SimTime, int, NodeCommand> Give,
     Action<SimTime, int, Notice> Report)
 {
     public Announcements Announcements { get; } = new(Installations, Nodes.Count);
@@ -202,10 +202,10 @@ internal sealed record OperatorContext(
 
     public OpenActions Actions { get; } = new(Report);
 
-    public RolloutPause Pause { get; } = new((at, node, act) => Give(at, node, new Order.Attend(act)));
+    public RolloutPause Pause { get; } = new((at, node, act) => Give(at, node, new NodeCommand.Attend(act)));
 
     /// <summary>Schedules an operator's callback for a node.</summary>
-    public void Attend(SimTime at, int node, Action<SimTime> act) => Give(at, node, new Order.Attend(act));
+    public void Attend(SimTime at, int node, Action<SimTime> act) => Give(at, node, new NodeCommand.Attend(act));
 
     /// <summary>Whether a node can start at a given time, and its operator is there to start it.</summary>
     public bool CanStart(int node, SimTime at) => Restarts.CanStart(node, at) && !Late.IsAbsent(node, at);
@@ -215,17 +215,17 @@ internal sealed record OperatorContext(
     /// image.</remarks>
     public void Spork(SimTime now, SimDuration preparation, Func<int, int> imageOf)
     {
-        for (int node = 0; node < Nodes.Count; node++) Give(now, node, new Order.Stop(StopCause.Plan));
-        Give(now, 0, new Order.BeginAnew(preparation));
+        for (int node = 0; node < Nodes.Count; node++) Give(now, node, new NodeCommand.Stop(StopCause.Plan));
+        Give(now, 0, new NodeCommand.BeginAnew(preparation));
         ILookup<bool, int> absent = Enumerable.Range(0, Nodes.Count).ToLookup(Late.IsAbsent);
-        foreach (int node in absent[false]) Give(now, node, new Order.Install(imageOf(node)));
+        foreach (int node in absent[false]) Give(now, node, new NodeCommand.Install(imageOf(node)));
         foreach (int node in absent[false])
             Restarts.StartAfter(preparation + Delays.SwapDelay(node, imageOf(node)), now, node);
         foreach (int node in absent[true])
         {
             int image = imageOf(node);
             Restarts.Hold(now, node, []);
-            Late.WhenPresent(now, node, back => Restarts.Rework(back, node, [new Order.Install(image)],
+            Late.WhenPresent(now, node, back => Restarts.Rework(back, node, [new NodeCommand.Install(image)],
                 SimTime.Max(back, now + preparation) - back + Delays.Downtime(node)));
         }
     }

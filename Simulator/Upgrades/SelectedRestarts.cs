@@ -32,7 +32,7 @@ internal sealed record RestartPlan(NodeSet Nodes)
 /// restart is skipped if its node is down, but a time offline is not.</remarks>
 /// <param name="blockTime">The target time between two blocks.</param>
 /// <param name="isSpared">Whether to skip a role's random restart at a given time.</param>
-internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context, SimDuration blockTime, Luck luck,
+internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context, SimDuration blockTime, KeyedRandom luck,
     Func<Role, SimTime, bool> isSpared)
 {
     private readonly ulong[] keys = NodeSpec.Keys(context.Nodes);
@@ -73,7 +73,7 @@ internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context
     /// A fraction of a block is rounded at random, which preserves the mean.</remarks>
     private Height LastHeight(int node, Height upgrade)
     {
-        long rounding = Luck.Below(luck.For("blocks missed in an outage").Draw(keys[node]), blockTime.Nanoseconds);
+        long rounding = KeyedRandom.Below(luck.For("blocks missed in an outage").Draw(keys[node]), blockTime.Nanoseconds);
         ulong missed = (ulong)((Lasting.Nanoseconds + rounding) / blockTime.Nanoseconds);
         return new Height(upgrade.Value - ulong.Min(missed + 1, upgrade.Value));
     }
@@ -83,7 +83,7 @@ internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context
     /// does not depend on how long before it the run begins.</remarks>
     private SimTime FirstReturn(int node, SimDuration uptime)
     {
-        long phase = Luck.Below(luck.For("phase of the outages").Draw(keys[node]), (uptime + Lasting).Nanoseconds);
+        long phase = KeyedRandom.Below(luck.For("phase of the outages").Draw(keys[node]), (uptime + Lasting).Nanoseconds);
         return phase < Lasting.Nanoseconds ? new SimTime(phase) : SimTime.Zero;
     }
 
@@ -104,13 +104,13 @@ internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context
         if (plan.Lasting is not { } lasting)
         {
             if (!context.Restarts.IsUp(node)) return;
-            context.Give(now, node, new Order.Stop(StopCause.Crash));
+            context.Give(now, node, new NodeCommand.Stop(StopCause.Crash));
             context.Restarts.StartAfter(context.Delays.Downtime(node), now, node);
             return;
         }
 
         // A node that waits for its operator keeps that reason for being down.
-        if (!context.Restarts.IsAbandoned(node)) context.Give(now, node, new Order.Stop(StopCause.Outage));
+        if (!context.Restarts.IsAbandoned(node)) context.Give(now, node, new NodeCommand.Stop(StopCause.Outage));
         context.Attend(now + lasting, node, back => Upgrade(back, node));
         context.Restarts.KeepOffline(lasting, now, node);
     }
@@ -123,6 +123,6 @@ internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context
         bool isDue = plan.MeanUptime is null || context.Chain.Final >= plan.UpgradeHeight;
         if (!isDue || context.Late.IsAbsent(node) || context.Installations.OnDisk(node) == image) return;
         if (context.Announcements.TryFollow(node, image, SimTime.Zero))
-            context.Give(now, node, new Order.Install(image));
+            context.Give(now, node, new NodeCommand.Install(image));
     }
 }

@@ -144,14 +144,14 @@ internal readonly record struct StopBoundary(
 /// <param name="Verification">Verification nodes; null when beacons do not stop them.</param>
 /// <param name="Access">Access nodes; null when beacons do not stop them.</param>
 internal sealed record RoleStops(
-    Stretch? Collection = null, Stretch? Consensus = null, Stretch? Verification = null, Stretch? Access = null)
+    StopRange? Collection = null, StopRange? Consensus = null, StopRange? Verification = null, StopRange? Access = null)
 {
     /// <summary>The largest stop offset of any role, in blocks.</summary>
     public ulong Farthest =>
         new[] { Collection, Consensus, Verification, Access }.Max(stretch => stretch?.Last ?? 0);
 
     /// <summary>How many blocks past a boundary a role's nodes stop; null if the role is not configured here.</summary>
-    public Stretch? Of(Role role) => role switch
+    public StopRange? Of(Role role) => role switch
     {
         Role.Collection => Collection,
         Role.Consensus => Consensus,
@@ -165,7 +165,7 @@ internal sealed record RoleStops(
 /// <param name="First">Where the first node stops.</param>
 /// <param name="Last">Where the last node stops; equal to the first when all stop at once.</param>
 [StoredAs("Stretch")]
-internal readonly record struct Stretch(ulong First, ulong Last)
+internal readonly record struct StopRange(ulong First, ulong Last)
 {
     /// <summary>How many blocks past the boundary a node stops.</summary>
     public ulong At(Rank rank) =>

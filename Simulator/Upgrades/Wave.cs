@@ -9,12 +9,12 @@ internal abstract record Wave(SimDuration Soak)
     public virtual long RaisePerMillion => 0;
 
     /// <summary>The wave's end index (exclusive) in a role's ordered list of nodes or operators.</summary>
-    public abstract int Until(Standing at);
+    public abstract int Until(WaveProgress at);
 
     /// <summary>A fixed number of nodes, or operators, per role.</summary>
     public sealed record Canaries(int PerRole, SimDuration Soak) : Wave(Soak)
     {
-        public override int Until(Standing at) => int.Min(at.Next + PerRole, at.Count);
+        public override int Until(WaveProgress at) => int.Min(at.Next + PerRole, at.Count);
     }
 
     /// <summary>A share of each role's nodes, or operators, in addition to earlier waves.</summary>
@@ -24,18 +24,18 @@ internal abstract record Wave(SimDuration Soak)
 
         public override long RaisePerMillion => PerMillion;
 
-        public override int Until(Standing at) => (int)((at.Count * at.DuePerMillion + Million / 2) / Million);
+        public override int Until(WaveProgress at) => (int)((at.Count * at.DuePerMillion + Million / 2) / Million);
     }
 
     /// <summary>All remaining nodes of one role.</summary>
     public sealed record OfRole(Role Role, SimDuration Soak) : Wave(Soak)
     {
-        public override int Until(Standing at) => at.Role == Role ? at.Count : at.Next;
+        public override int Until(WaveProgress at) => at.Role == Role ? at.Count : at.Next;
     }
 
     /// <summary>All remaining nodes.</summary>
     public sealed record Rest(SimDuration Soak) : Wave(Soak)
     {
-        public override int Until(Standing at) => at.Count;
+        public override int Until(WaveProgress at) => at.Count;
     }
 }

@@ -14,7 +14,7 @@ internal sealed class ChunkRequester
     private readonly VerificationSpec spec;
     private readonly Roster roster;
     private readonly NodeId self;
-    private readonly Luck.Purpose chance;
+    private readonly KeyedRandom.Purpose chance;
     private readonly long phase;
     private readonly List<NodeId> targets = [];
     private readonly List<NodeId> others = [];
@@ -25,7 +25,7 @@ internal sealed class ChunkRequester
         roster = start.Roster;
         self = start.Self;
         chance = start.Luck.For("executor to ask").About(start.Key).About(start.Disk.Finalized.Id.Value);
-        phase = Luck.Below(chance.Draw(0), spec.RequestInterval.Nanoseconds);
+        phase = KeyedRandom.Below(chance.Draw(0), spec.RequestInterval.Nanoseconds);
     }
 
     /// <summary>The first tick after an instant.</summary>
@@ -79,7 +79,7 @@ internal sealed class ChunkRequester
         for (int i = 0; i < kept; i++)
         {
             ulong draw = chance.Draw(key, attempt, Mix64.Then(list, (ulong)i));
-            int pick = i + (int)Luck.Below(draw, nodes.Count - i);
+            int pick = i + (int)KeyedRandom.Below(draw, nodes.Count - i);
             (nodes[i], nodes[pick]) = (nodes[pick], nodes[i]);
         }
 

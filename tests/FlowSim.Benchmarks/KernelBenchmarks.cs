@@ -7,8 +7,8 @@ namespace FlowSim.Benchmarks;
 public class WheelBenchmarks
 {
     private readonly Quantiles delays = Quantiles.Exponential(100_000_000);
-    private readonly Luck.Purpose delay = new Luck(1).For("delay");
-    private Agenda agenda = null!;
+    private readonly KeyedRandom.Purpose delay = new KeyedRandom(1).For("delay");
+    private EventScheduler agenda = null!;
 
     [Params(100, 1_000, 10_000, 100_000)]
     public int Pending { get; set; }
@@ -19,7 +19,7 @@ public class WheelBenchmarks
     [GlobalSetup]
     public void Fill()
     {
-        agenda = new Agenda(OnSimSharp ? new SimSharpQueue() : new TimingWheel());
+        agenda = new EventScheduler(OnSimSharp ? new SimSharpQueue() : new TimingWheel());
         for (int i = 0; i < Pending; i++) Push();
     }
 
@@ -38,7 +38,7 @@ public class WheelBenchmarks
 /// <summary>What a draw costs.</summary>
 public class ChanceBenchmarks
 {
-    private readonly Luck.Purpose purpose = new Luck(1).For("draw");
+    private readonly KeyedRandom.Purpose purpose = new KeyedRandom(1).For("draw");
     private readonly Quantiles lognormal = Quantiles.Lognormal(19_000, 0.96);
     private ulong occasion;
 

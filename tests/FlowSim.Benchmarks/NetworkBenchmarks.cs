@@ -11,7 +11,7 @@ public class NetworkBenchmarks
 {
     private readonly Message.Proposal proposal = new(Some.Block, null);
     private Links links = null!;
-    private Weather weather = null!;
+    private ActiveLinkFaults weather = null!;
     private SimTime now;
 
     [Params(100, 512)]
@@ -24,8 +24,8 @@ public class NetworkBenchmarks
         ulong[] keys = NodeSpec.Keys(nodes);
         var all = new NodeSet(Nodes, System.Linq.Enumerable.Range(0, Nodes));
         var always = new Window(SimTime.Zero, SimTime.Never);
-        links = new Links(Some.Network, nodes, keys, new Luck(1));
-        weather = new Weather([new LinkFault.Loss(always, all, all, 10_000)], keys, new Luck(1));
+        links = new Links(Some.Network, nodes, keys, new KeyedRandom(1));
+        weather = new ActiveLinkFaults([new LinkFault.Loss(always, all, all, 10_000)], keys, new KeyedRandom(1));
     }
 
     [Benchmark]

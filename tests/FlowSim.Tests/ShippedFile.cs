@@ -15,6 +15,6 @@ internal static class ShippedFile
 
     private static ScenarioFile Read(string path) =>
         File.ReadAllText(path).Contains("rare-cause:")
-            ? ScenarioFile.ParseUnscreened(new Closure(path), [])
+            ? ScenarioFile.ParseUnscreened(new SourceFiles(path), [])
             : ScenarioFile.Load(path);
 }

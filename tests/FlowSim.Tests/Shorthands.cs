@@ -21,7 +21,7 @@ internal static class Shorthands
 
     extension(UpgradeEvidence)
     {
-        public static Statement Of(DivergenceResult rates, bool isShort)
+        public static ComposedAnswer Of(DivergenceResult rates, bool isShort)
         {
             ScenarioResult result = Framed(rates) with { Runs = rates.Arms.Sum(arm => arm.Runs + arm.ForkedRuns) };
             return ResultText.Of(result, isShort);
@@ -30,20 +30,20 @@ internal static class Shorthands
 
     extension(PageScenario page)
     {
-        public static IReadOnlyList<Panel> PicturesOf(
-            JudgedStudy judged, IReadOnlyList<Measurement> runs, Costs? costs) =>
-            [.. ((Panel?[])[SoftwareIn(runs), costs, Lanes.Of(runs), Journey.Of(judged.Study)]).OfType<Panel>()];
+        public static IReadOnlyList<Chart> PicturesOf(
+            StudyComparison judged, IReadOnlyList<Measurement> runs, ConditionChart? costs) =>
+            [.. ((Chart?[])[SoftwareIn(runs), costs, TimeSeriesChart.Of(runs), StageLatencyChart.Of(judged.Study)]).OfType<Chart>()];
 
-        public static PageScenario Of(string question, JudgedStudy judged, IReadOnlyList<Measurement> runs,
-            Costs? costs, IReadOnlySet<string> named, PageCommand repeat) =>
+        public static PageScenario Of(string question, StudyComparison judged, IReadOnlyList<Measurement> runs,
+            ConditionChart? costs, IReadOnlySet<string> named, PageCommand repeat) =>
             new(judged.Study.Scenario, question, judged.Study.Sets, repeat,
-                PageScenario.PicturesOf(judged, runs, costs), Margins.Of(judged, named));
+                PageScenario.PicturesOf(judged, runs, costs), EffectSizeChart.Of(judged, named));
 
-        public PageScenario With(ScenarioResult result, JudgedStudy? judged = null) => page.With(
+        public PageScenario With(ScenarioResult result, StudyComparison? judged = null) => page.With(
             result, judged, new AnswerContext(page.Repeat.File, page.Repeat.Options) { Seeds = page.Repeat.Seeds });
     }
 
-    extension(Statement statement)
+    extension(ComposedAnswer statement)
     {
         /// <summary>The verdict with its evidence, or else the outcomes.</summary>
         public string Conclusion => string.Join(' ', statement.ListSentences(Section.Verdict) is []
@@ -64,9 +64,9 @@ internal static class Shorthands
     public static void Publish(this RecordStore store, RunRecord record) =>
         store.Publish(record.Id, RecordText.Write(record));
 
-    public static Software? SoftwareIn(IReadOnlyList<Measurement> runs) =>
-        Software.WithTimeline(runs) is [_, ..] shown
-            ? Software.Of([.. shown.Select(run => new PlayedRun(run))], [.. runs.Select(run => run.Key.Set)], ["set"],
+    public static ReplayChart? SoftwareIn(IReadOnlyList<Measurement> runs) =>
+        ReplayChart.WithTimeline(runs) is [_, ..] shown
+            ? ReplayChart.Of([.. shown.Select(run => new PlayedRun(run))], [.. runs.Select(run => run.Key.Set)], ["set"],
                 set => [set])
             : null;
 

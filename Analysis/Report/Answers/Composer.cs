@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Arranges the claims of a statement into the parts of an answer, and its details.</summary>
 internal static class Composer
 {
-    public static AnswerParts PartsOf(Statement statement)
+    public static AnswerParts PartsOf(ComposedAnswer statement)
     {
         ScenarioResult source = statement.Source ?? FindingCatalogue.Frame([]);
         ScenarioResult result = new ArmLabels(source).Labelled();
@@ -25,7 +25,7 @@ internal static class Composer
         };
     }
 
-    public static AnswerDetails DetailsOf(Statement statement)
+    public static AnswerDetails DetailsOf(ComposedAnswer statement)
     {
         ScenarioResult result = new ArmLabels(statement.Source ?? FindingCatalogue.Frame([])).Labelled();
         IEnumerable<string> values = HasResults(statement, result) ? [] : statement.Values.Select(one => one.Text);
@@ -43,6 +43,6 @@ internal static class Composer
     }
 
     /// <summary>Without a verdict, only the details have Results. A single run keeps its timeline.</summary>
-    private static bool HasResults(Statement statement, ScenarioResult result) =>
+    private static bool HasResults(ComposedAnswer statement, ScenarioResult result) =>
         result.AsksVerdict || statement.Context.Story is not null;
 }

@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The commands that follow an answer.</summary>
 internal static class NextSteps
 {
-    public static IEnumerable<LabelledLine> Of(ScenarioResult result, Statement statement, Outcomes outcomes)
+    public static IEnumerable<LabelledLine> Of(ScenarioResult result, ComposedAnswer statement, Outcomes outcomes)
     {
         AnswerContext context = statement.Context;
         IEnumerable<ScenarioResult> levels =
@@ -88,8 +88,8 @@ internal static class NextSteps
     /// </summary>
     private static bool IsBeyondSeeds(ScenarioResult result, Decision decision)
     {
-        if (decision.Winners is not [] || new Readout(result, decision).HasVerdict) return false;
-        bool needsSeeds = new Readout(result, decision).NeedsSeeds || result.BestInFlowGo?.SeedsNeeded is not null;
+        if (decision.Winners is not [] || new RankingWriter(result, decision).HasVerdict) return false;
+        bool needsSeeds = new RankingWriter(result, decision).NeedsSeeds || result.BestInFlowGo?.SeedsNeeded is not null;
         return NoVerdict.Find(result, decision).IsCensored || !needsSeeds;
     }
 

@@ -10,7 +10,7 @@ internal static class ResultsTable
 {
     /// <summary>The table of any kind of result; null if it has no values.</summary>
     /// <param name="result">The result, with the labels of its arms.</param>
-    public static KeyTable? Of(ScenarioResult result, Statement statement, SetDescriptions descriptions)
+    public static KeyTable? Of(ScenarioResult result, ComposedAnswer statement, SetDescriptions descriptions)
     {
         if (statement.Tables.Count == 0 || result.Sets.Count == 0) return null;
         KeyTable values = result.Subject switch
@@ -31,7 +31,7 @@ internal static class ResultsTable
     private static bool HasOwnMetric(ScenarioResult result) => result.Subject is AnswerSubject.Risk
         && result.PrimaryMetrics.Except(WindowMetrics.Primary).Any();
 
-    private static KeyTable Timeline(RunStory story, IEnumerable<ResultBlock> values, IEnumerable<Prose> totals)
+    private static KeyTable Timeline(RunStory story, IEnumerable<ResultBlock> values, IEnumerable<RichText> totals)
     {
         (string Time, string Text)[] events =
         [

@@ -11,21 +11,21 @@ internal static class TopicCatalogue
     /// <param name="result">The result, with the labels of its arms.</param>
     /// <param name="marked">The same with a mark on each set that flow-go lacks. A verdict names sets by these, as it
     /// may be quoted alone.</param>
-    public static Claims Collect(ScenarioResult result, ScenarioResult marked, Diagnostic[] findings)
+    public static AnswerContent Collect(ScenarioResult result, ScenarioResult marked, FindingGroup[] findings)
     {
-        if (result is { PlannedRuns: 0, Sensitivity.Inputs: not null }) return InputStatement.Of(result)!;
+        if (result is { PlannedRuns: 0, Sensitivity.Inputs: not null }) return InputTopic.Of(result)!;
         if (result.Runs == 0) return new() { Verdict = ["No run has a result."] };
         if (result is { Estimates.Count: 0, NotStored: [NotStored.ScenarioFile, ..] })
             return new() { Verdict = ["These runs have no answer without their scenario file."] };
-        Claims?[] topics =
+        AnswerContent?[] topics =
         [
             ModelText.Of(result),
-            OverrideClaims.Of(result),
+            OverrideTopic.Of(result),
             UnchangedText.Of(result),
             RuleRolloutText.Of(result),
             HaltRiskText.Of(result),
             ImpactText.Of(result),
-            InputStatement.Of(result),
+            InputTopic.Of(result),
             SweepOpening.Of(result),
             LowestCellText.Of(result),
             SeedsText.Of(result),
@@ -33,33 +33,33 @@ internal static class TopicCatalogue
             SweepOpening.WeighLeaders(result),
             UpgradeEvidence.Of(result),
             ExpectationText.Of(result),
-            SymptomClaims.Of(result),
+            SymptomTopic.Of(result),
             LivenessText.Of(result),
-            EstimateClaims.Of(result),
+            EstimateTopic.Of(result),
             ReasonText.Describe(result),
             RollbackText.Of(result),
             ExposureText.Of(result),
             StageBudget.Of(result),
-            PeriodClaims.Of(result),
+            PeriodTopic.Of(result),
             OutageText.Of(result),
         ];
-        Claims all = topics.Aggregate(new Claims(), (sum, topic) => sum + topic);
+        AnswerContent all = topics.Aggregate(new AnswerContent(), (sum, topic) => sum + topic);
         return all + new OutcomeAnswer(new Outcomes(result, findings), all.Favoured, all.Counted).Write();
     }
 
-    private static Claims? DescribeStudy(ScenarioResult result, ScenarioResult marked) => result.Subject switch
+    private static AnswerContent? DescribeStudy(ScenarioResult result, ScenarioResult marked) => result.Subject switch
     {
-        AnswerSubject.RareCause => RareCauseClaims.Of(result.RareCause!),
+        AnswerSubject.RareCause => RareCauseTopic.Of(result.RareCause!),
         AnswerSubject.Orderings => LimitationsText.Of(result, result.Limitations!),
         AnswerSubject.Map => MapText.Of(result),
         AnswerSubject.Tune => new TuneText(result, result.Tune!).Of(),
-        AnswerSubject.Sensitivity => SensitivityStatement.Of(result, marked),
-        AnswerSubject.Robustness => RobustnessStatement.Of(result, marked),
+        AnswerSubject.Sensitivity => SensitivityTopic.Of(result, marked),
+        AnswerSubject.Robustness => RobustnessTopic.Of(result, marked),
         _ when result.Estimates.Count == 0 => DescribeScores(result.Scoreboard),
-        _ => new Claims { Tables = [ResultBlocks.Details(result)] } + JudgeSets(result, marked),
+        _ => new AnswerContent { Tables = [ResultBlocks.Details(result)] } + JudgeSets(result, marked),
     };
 
-    private static Claims? JudgeSets(ScenarioResult result, ScenarioResult marked) => result switch
+    private static AnswerContent? JudgeSets(ScenarioResult result, ScenarioResult marked) => result switch
     {
         { Curve: { } curve } => new CurveText(result).Of(curve),
         { Committees: { } committees } => new CurveText(result).Of(committees),
@@ -70,9 +70,9 @@ internal static class TopicCatalogue
         _ => DecisionText.Of(result, marked),
     };
 
-    private static Claims DescribeScores(IReadOnlyList<ScoreResult> scores)
+    private static AnswerContent DescribeScores(IReadOnlyList<ScoreResult> scores)
     {
-        if (scores.Count == 0) return new Claims();
+        if (scores.Count == 0) return new AnswerContent();
         SummaryTable table = new("Seeds that meet each criterion",
             ["", .. scores.Select(score => score.Strategy).Distinct()],
             [
@@ -84,7 +84,7 @@ internal static class TopicCatalogue
             .GroupBy(strategy => NameMetCriteria([.. strategy]), strategy => strategy.Key)
             .Select(strategies => $"{strategies.Key} with {Strings.Joined(strategies, "and")}");
         string summary = $"Criteria met in every seed: {string.Join("; ", clauses)}.";
-        return new Claims { Verdict = [summary], Tables = [table], Key = table };
+        return new AnswerContent { Verdict = [summary], Tables = [table], Key = table };
     }
 
     /// <summary>Names the criteria that a strategy meets, or those that it misses if they are fewer.</summary>

@@ -24,11 +24,11 @@ internal sealed record Triage(IReadOnlyList<Concern> Findings)
         Of(result, FindingCatalogue.Of(new ArmLabels(result).Labelled(), isShort: true), result.Sets);
 
     /// <param name="leading">The sets that the conclusion speaks well of, or else all.</param>
-    public static Triage Of(ScenarioResult result, IReadOnlyList<Diagnostic> diagnostics, IEnumerable<string> leading)
+    public static Triage Of(ScenarioResult result, IReadOnlyList<FindingGroup> diagnostics, IEnumerable<string> leading)
     {
         SymptomKind[] symptoms = [.. SymptomLabel.Primary(result.Sets.SelectMany(set => result.SymptomsOf(set)))
             .Select(one => one.Symptom.Kind).Order()];
-        Diagnostic[] found = [.. diagnostics.Where(one => one.Severity is not FindingSeverity.Note || one.IsInAnswer)];
+        FindingGroup[] found = [.. diagnostics.Where(one => one.Severity is not FindingSeverity.Note || one.IsInAnswer)];
         SortedSet<Concern> findings = [.. found.Select(ConcernOf), .. symptoms.Select(_ => Concern.Halt)];
         if (findings.Contains(Concern.Divergence)) findings.Remove(Concern.Exposure);
         bool studiesDivergence = result.IsOfCells || result.Subject.IsOfUpgrade() || result.Divergence is null;
@@ -42,7 +42,7 @@ internal sealed record Triage(IReadOnlyList<Concern> Findings)
         };
     }
 
-    private static Concern ConcernOf(Diagnostic one) => one.Fails ? Concern.Failure : one.Rule.Concern;
+    private static Concern ConcernOf(FindingGroup one) => one.Fails ? Concern.Failure : one.Rule.Concern;
 
     /// <summary>Conditions provoke symptoms. So do upgrades that halt or diverge, unless that fails a check.</summary>
     private static bool IsStray(ScopedSymptom one) => one.Scope.Condition is null

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report;
 internal sealed record WinnerFlags(string Set, string Lines, bool NeedsRelease)
 {
     /// <summary>None if the Answer recommends no set, or must not be used.</summary>
-    public static IEnumerable<WinnerFlags> List(Statement statement)
+    public static IEnumerable<WinnerFlags> List(ComposedAnswer statement)
     {
         if (statement.Source is not { } source) return [];
         if (statement.Diagnostics.Any(finding => finding.Severity is FindingSeverity.Error)) return [];
@@ -21,10 +21,10 @@ internal sealed record WinnerFlags(string Set, string Lines, bool NeedsRelease)
     private static IEnumerable<string> ListWinners(ScenarioResult result, IReadOnlyList<string> favoured) =>
         result switch
         {
-            { Tune: not null } => ReadoutLeads.RecommendedByTune(result) is null ? [] : favoured,
+            { Tune: not null } => RankingLeaders.RecommendedByTune(result) is null ? [] : favoured,
             { Decision.Outcome: DecisionOutcome.TradeOff, HasDefaultMetric: false } => favoured,
             { Decision: { } decision, HasDefaultMetric: false } =>
-                ReadoutLeads.Recommended(result, decision).Intersect(favoured),
+                RankingLeaders.Recommended(result, decision).Intersect(favoured),
             _ => [],
         };
 }

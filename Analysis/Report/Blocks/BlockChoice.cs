@@ -12,12 +12,12 @@ internal sealed record BlockSubject(string Metric, string Condition);
 /// <summary>Chooses and orders the blocks of Results and of the details.</summary>
 internal sealed class BlockChoice(ScenarioResult result)
 {
-    private readonly string[] asked = ShownMetrics.Asked(result);
+    private readonly string[] asked = ReportedMetrics.Asked(result);
 
     private readonly ILookup<string, SamplePeriods> disturbed =
         (result.IsDisturbed ? SamplePeriods.All(result) : []).ToLookup(sample => sample.Condition);
 
-    private string[] Causes => field ??= ShownMetrics.Causes(result, asked);
+    private string[] Causes => field ??= ReportedMetrics.Causes(result, asked);
 
     /// <summary>The blocks that rank, then the disturbance and its recovery, missed bounds, and what explains them.
     /// </summary>
@@ -44,7 +44,7 @@ internal sealed class BlockChoice(ScenarioResult result)
             .. OfResults(),
             .. Each(asked, (metric, condition) => [.. InAllPeriods(metric, condition), metric]),
             .. Each(Causes, InAllPeriods),
-            .. Each(ShownMetrics.Related(result, asked), InRankingPeriods),
+            .. Each(ReportedMetrics.Related(result, asked), InRankingPeriods),
             .. disturbed.Select(same => new BlockSubject(RunPeriods.RecoveryLength, same.Key)),
             .. result.Bounds.Select(SubjectOf),
             .. drawbacks.Select(one => new BlockSubject(one.Contrast.Metric, one.Contrast.Condition)),
@@ -61,7 +61,7 @@ internal sealed class BlockChoice(ScenarioResult result)
     }
 
     private BlockSubject[] WithoutRepeats(IEnumerable<BlockSubject> all) =>
-        [.. all.DistinctBy(one => (ExposureFigures.Shown(result, one.Metric), one.Condition))];
+        [.. all.DistinctBy(one => (ExposureValues.Shown(result, one.Metric), one.Condition))];
 
     private IEnumerable<BlockSubject> Each(string[] metrics, Func<string, string, string[]> inPeriods) =>
         from metric in metrics

@@ -46,7 +46,7 @@ internal sealed class BlockNotes(ScenarioResult result, BlockRow[] rows, Func<Bl
     /// <summary>With several arms, a table of the details has the same.</summary>
     private string? ByKind(EstimateKey key)
     {
-        if (result.Divergence?.Arms is not [var only] || !ShownMetrics.CountsExposure(result)) return null;
+        if (result.Divergence?.Arms is not [var only] || !ReportedMetrics.CountsExposure(result)) return null;
         string[] kinds = [.. from kind in new ExposureTable(result).ByKind(only)
                              let value = PartOf(kind, key.Metric)
                              where value is not ""
@@ -56,7 +56,7 @@ internal sealed class BlockNotes(ScenarioResult result, BlockRow[] rows, Func<Bl
 
     private static string PartOf(ExposureRow kind, string metric)
     {
-        if (ShownMetrics.IsOfNodes(metric)) return kind.Diverged.Text;
+        if (ReportedMetrics.IsOfNodes(metric)) return kind.Diverged.Text;
         if (metric == ExposureMetrics.Starts.Name) return kind.Starts.Text;
         return metric == ExposureMetrics.Risk.Metric.Name ? kind.Risk.Text : "";
     }
@@ -71,7 +71,7 @@ internal sealed class BlockNotes(ScenarioResult result, BlockRow[] rows, Func<Bl
     {
         if (MetricCatalogue.Named(key.Metric).IsOfWindow) return null;
         if (Find(key)?.RunsWithAny is not { Share: { } share } any) return null;
-        var figure = Figure.Of(share, Notation.WholePercent);
+        var figure = FormattedValue.Of(share, Notation.WholePercent);
         string bound = any.Censored > 0 ? "≥" : "";
         return Invariant($"{bound}{any.Events} of {any.Total} ({figure.Interval(UnitAt.Last)})");
     }

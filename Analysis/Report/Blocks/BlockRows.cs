@@ -93,8 +93,8 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     private Contrast? ContrastOf(BlockRow row)
     {
         if (row.Value is Unmeasured || Obstacle(row.Key!) is not null) return null;
-        if (ContrastOf(row.Key!) is not { Verdict: not Claim.NotMeasured } change) return null;
-        return change.Verdict is Claim.Incomplete && ContrastText.SetWithoutCases(change) is not null ? null : change;
+        if (ContrastOf(row.Key!) is not { Verdict: not VerdictKind.NotMeasured } change) return null;
+        return change.Verdict is VerdictKind.Incomplete && ContrastText.SetWithoutCases(change) is not null ? null : change;
     }
 
     private Contrast? ContrastOf(EstimateKey key)
@@ -105,7 +105,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         if (isPooled && result.RankingMetrics.Any(RunPeriods.Has) && !result.RankingMetrics.Contains(key.Metric))
             return null;
         if (result.Find(key.Metric, key.Set, key.Condition)?.VersusBaseline is { } tested) return tested;
-        if (key.Metric != Tally.DivergedRuns.Metric || result.Curve is not null) return null;
+        if (key.Metric != CountedRate.DivergedRuns.Metric || result.Curve is not null) return null;
         return result.DivergedRuns.Between(key.Set, result.Sets[0], key.Condition);
     }
 
@@ -120,8 +120,8 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
 
     private bool HasChange(BlockRow row, Contrast? change)
     {
-        if (change is null or { Difference: null or { Censoring: Bound.InPart } } or { AreTwins: true }) return false;
-        if (change is { Verdict: Claim.Identical, IsEqual: true } or { IsEndless: true }) return false;
+        if (change is null or { Difference: null or { Censoring: CensoringKind.InPart } } or { AreTwins: true }) return false;
+        if (change is { Verdict: VerdictKind.Identical, IsEqual: true } or { IsEndless: true }) return false;
         return row.Bar is not null && IsPrinted(change);
     }
 
@@ -132,16 +132,16 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         return isDetailed || !(change.IsOfWindow && (change.Unit is "share" || ExposureMetrics.IsCount(change.Metric)));
     }
 
-    private Contrast Shown(Contrast change) => ExposureFigures.Shown(result, change);
+    private Contrast Shown(Contrast change) => ExposureValues.Shown(result, change);
 
     /// <summary>No test compares a set with itself under another condition, so only the details have that.</summary>
     private BlockRow VersusBaseCase(BlockRow row)
     {
         EstimateKey key = row.Key!;
         if (!isDetailed || result.Find(key.Metric, key.Set, key.Condition) is not { } one) return row;
-        if (one.VersusBaseCase is not { Censoring: not Bound.InPart } change) return row;
-        if (ShownMetrics.IsOfNodes(key.Metric) || row.Bar is null) return row;
-        Figure figure = new MetricFormatter(key.Metric, [one.Estimate?.Value], change.Value).Of(change, isSigned: true);
+        if (one.VersusBaseCase is not { Censoring: not CensoringKind.InPart } change) return row;
+        if (ReportedMetrics.IsOfNodes(key.Metric) || row.Bar is null) return row;
+        FormattedValue figure = new MetricFormatter(key.Metric, [one.Estimate?.Value], change.Value).Of(change, isSigned: true);
         return With(row, figure) with { Verdict = ContrastText.NotTested };
     }
 
@@ -151,7 +151,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         Interval = "",
     };
 
-    private static BlockRow With(BlockRow row, Figure change) =>
+    private static BlockRow With(BlockRow row, FormattedValue change) =>
         row with { Change = change.Narrow.Text, ChangeInterval = change.Ends()?.Text ?? "" };
 
     private static string Interval(KeyCell cell)

@@ -99,7 +99,7 @@ internal sealed class BlockSets(ScenarioResult result)
     private string Standing(string set)
     {
         if (result.Committees?.FirstOrDefault(one => one.Set == set) is { } size) return CommitteeText.Standing(size);
-        if (set == ReadoutLeads.RecommendedByTune(result)) return "recommended";
+        if (set == RankingLeaders.RecommendedByTune(result)) return "recommended";
         return result.Decision?.Ranking.FirstOrDefault(one => one.Set == set) switch
         {
             null or { IsEligible: true } => "",

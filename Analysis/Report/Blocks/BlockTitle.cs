@@ -16,7 +16,7 @@ internal static class BlockTitle
     public static string Name(ScenarioResult result, string metric)
     {
         if (CountsOtherNodes(result, metric)) return $"{Strings.NodesOf(result.Divergence!.MainRole)} that diverged";
-        if (Tally.Of(metric) is { Rate: not null } tally) return $"{tally.Cases(0)} that diverged";
+        if (CountedRate.Of(metric) is { Rate: not null } tally) return $"{tally.Cases(0)} that diverged";
         if (metric == ScheduleDrift.Drift.Name) return "epoch schedule";
         string clock = CompressionText.ClockOf(result, metric);
         bool isFinality = metric == ArrivalObserver.FinalP50.Name || metric == ArrivalObserver.FinalP99.Name;
@@ -24,14 +24,14 @@ internal static class BlockTitle
         if (isFinality && !result.KeyMetrics.Any(ClientLatencies.Has)) return KeyMetricText.Heading(metric) + clock;
         bool isExplaining = result.Causes is not [] && !result.KeyMetrics.Any(ClientLatencies.Has);
         if (isExplaining && metric == ClientLatencies.Finality.Name) return "clients' median time to finality" + clock;
-        MetricFormatter names = new(result.Labelled(ExposureFigures.Shown(result, metric)), []);
+        MetricFormatter names = new(result.Labelled(ExposureValues.Shown(result, metric)), []);
         return (ResultTables.IsCompared(result, metric) ? names.Absolute : "") + names.Called + clock;
     }
 
     /// <summary>What a block's values lack: their unit, or the total of which they are a part.</summary>
     public static string Unit(ScenarioResult result, string metric)
     {
-        if (ShownMetrics.IsOfNodes(metric) && ExposureFigures.CommonNodes(result.Divergence) is { } nodes)
+        if (ReportedMetrics.IsOfNodes(metric) && ExposureValues.CommonNodes(result.Divergence) is { } nodes)
             return FormattableString.Invariant($", of {nodes}");
         if (RateMetrics.Find(metric) is { Role: Role.Execution }) return ", among execution nodes";
         MetricFormatter names = new(metric, []);
@@ -48,7 +48,7 @@ internal static class BlockTitle
 
     /// <summary>Whether the diverged nodes are those of the main role, because that is not execution.</summary>
     public static bool CountsOtherNodes(ScenarioResult result, string metric) =>
-        ShownMetrics.IsOfNodes(metric) && result.Divergence is { MainRole: not Role.Execution };
+        ReportedMetrics.IsOfNodes(metric) && result.Divergence is { MainRole: not Role.Execution };
 
     private static string Where(ScenarioResult result, string metric, string condition)
     {

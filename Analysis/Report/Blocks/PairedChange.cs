@@ -17,15 +17,15 @@ internal static class PairedChange
 
     /// <summary>A share changes by points, and a baseline that is censored or near 0 in its own unit.</summary>
     public static bool HasPercent(Contrast change) =>
-        change is { Unit: not "share", Compared.Reference: { Censoring: Bound.None } baseline }
+        change is { Unit: not "share", Compared.Reference: { Censoring: CensoringKind.None } baseline }
         && !(baseline.Value <= change.Margin) && Math.Abs(change.Difference!.Value) < MostTimes * baseline.Value;
 
     /// <summary>In percent of the baseline, with its interval.</summary>
-    public static Figure Relative(Contrast change) =>
+    public static FormattedValue Relative(Contrast change) =>
         Absolute(change).Times(1 / change.Compared.Reference!.Value, Notation.Share);
 
     /// <summary>In the metric's unit, with its interval.</summary>
-    public static Figure Absolute(Contrast change)
+    public static FormattedValue Absolute(Contrast change)
     {
         if (change.IsOfWindow) return ArmTable.FigureOf(change);
         return new MetricFormatter(change).Of(change.Difference!, isSigned: true) with

@@ -127,11 +127,11 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     private string StatisticOf(string metric, bool isMedian)
     {
         if (metric == ScheduleDrift.Drift.Name) return "state";
-        if (result.Divergence is not null && Tally.Of(metric) is not null) return "count";
+        if (result.Divergence is not null && CountedRate.Of(metric) is not null) return "count";
         if (BlockTitle.CountsOtherNodes(result, metric)) return "count";
         if (result.Seeds == 1) return "value";
         if (isMedian) return "median";
-        return MetricCatalogue.Named(ExposureFigures.Shown(result, metric)).Unit is "share" ? "share" : "mean";
+        return MetricCatalogue.Named(ExposureValues.Shown(result, metric)).Unit is "share" ? "share" : "mean";
     }
 
     private static bool HasValue(ResultBlock block) => block.Rows.Any(HasValue);
@@ -186,7 +186,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     /// <summary>The note under Results; null for none.</summary>
     private static string? OnSlowness(ScenarioResult result)
     {
-        if (result.Causes is [] || ShownMetrics.AreLoweredBySlowness(result)) return null;
-        return ShownMetrics.Asked(result).Any(SlowerNetworks.CanLower) ? NetworkText.SlowerIsNoGain : null;
+        if (result.Causes is [] || ReportedMetrics.AreLoweredBySlowness(result)) return null;
+        return ReportedMetrics.Asked(result).Any(SlowerNetworks.CanLower) ? NetworkText.SlowerIsNoGain : null;
     }
 }

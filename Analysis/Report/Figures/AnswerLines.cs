@@ -8,10 +8,10 @@ internal static partial class AnswerLines
     public const string Indent = "  ";
 
     /// <summary>A heading with its items; null without any.</summary>
-    public static Prose? List(string heading, IEnumerable<Prose> items)
+    public static RichText? List(string heading, IEnumerable<RichText> items)
     {
-        Prose[] lines = [$"{heading}:", .. items];
-        return lines is [_] ? null : Prose.Join($"\n{Indent}", lines);
+        RichText[] lines = [$"{heading}:", .. items];
+        return lines is [_] ? null : RichText.Join($"\n{Indent}", lines);
     }
 
     public static bool IsItem(string line) => line.StartsWith(Indent, StringComparison.Ordinal);

@@ -66,7 +66,7 @@ internal sealed record Notation(string Unit, Func<double, string> Magnitude)
 
     /// <summary>Minutes, as operators count downtime, with a decimal below ten.</summary>
     public static readonly Notation Downtime =
-        new(" min", seconds => Invariant($"{Bounded.Printed(seconds / 60, seconds < 597 ? 1 : 0)}"));
+        new(" min", seconds => Invariant($"{CensoredValue.Printed(seconds / 60, seconds < 597 ? 1 : 0)}"));
 
     /// <summary>A point in time as hours, minutes and seconds, which keep close events distinct.</summary>
     public static readonly Notation Clock = new(" h", time =>
@@ -143,12 +143,12 @@ internal sealed record Notation(string Unit, Func<double, string> Magnitude)
     }
 
     /// <summary>An exact value with its unit, for a sentence.</summary>
-    public Prose Text(double value) => new Figure(value, this).Words;
+    public RichText Text(double value) => new FormattedValue(value, this).Words;
 
     /// <summary>For instance <c>46 to 716 s</c>, or one value if both print alike.</summary>
-    public Prose Range(double from, double until, string between = " to ") =>
+    public RichText Range(double from, double until, string between = " to ") =>
         Number(from) == Number(until) ? Text(until)
-            : new Figure(from, this).Number + between + Text(until);
+            : new FormattedValue(from, this).Number + between + Text(until);
 
     private static Notation InTenthsOf(double seconds, string unit) =>
         new(unit, value => Invariant($"{value / seconds:0.#}"));

@@ -18,14 +18,14 @@ internal static class Strings
     public static string Count(int count, string what) => Invariant($"{count} {what}{(count == 1 ? "" : "s")}");
 
     public static string Joined(IEnumerable<string> names, string word) =>
-        Joined(names.Select(name => (Prose)name), word).Text;
+        Joined(names.Select(name => (RichText)name), word).Text;
 
     [OverloadResolutionPriority(-1)]
-    public static Prose Joined(IEnumerable<Prose> phrases, string word)
+    public static RichText Joined(IEnumerable<RichText> phrases, string word)
     {
-        Prose[] all = [.. phrases];
+        RichText[] all = [.. phrases];
         if (all is [var only]) return only;
-        return $"{Prose.Join(", ", all[..^1])} {word} {all[^1]}";
+        return $"{RichText.Join(", ", all[..^1])} {word} {all[^1]}";
     }
 
     /// <summary>Joins clauses, with a comma before the last of three or more.</summary>

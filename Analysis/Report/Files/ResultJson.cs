@@ -18,7 +18,7 @@ public static partial class ResultJson
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
         Converters =
         {
-            new Names(), new Optional<Claim>(), new Optional<Stratum>(), new Optional<StructuralZero>(),
+            new Names(), new Optional<VerdictKind>(), new Optional<Stratum>(), new Optional<StructuralZero>(),
             new Optional<SetPlace>(), new Optional<UnknownCause>(), new Optional<PairedDirection>(),
             new Optional<Period>(),
         },

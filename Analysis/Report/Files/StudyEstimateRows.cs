@@ -30,7 +30,7 @@ internal sealed class StudyEstimateRows(ScenarioResult result)
     public IEnumerable<EstimateRow> Weighted(RareCauseResult rare) =>
         from risk in rare.Risks.Concat(rare.Totals ?? [])
         let stratum = risk.LostNodes is { } lost ? Invariant($"lost-from-{lost.Min}") : Strings.NameOf(risk.Stratum)
-        let estimate = rare.IsTruncated ? risk.Risk with { Censoring = Bound.AtLeast } : risk.Risk
+        let estimate = rare.IsTruncated ? risk.Risk with { Censoring = CensoringKind.AtLeast } : risk.Risk
         let rate = new RateResult(risk.Events, risk.Runs, estimate) { Censored = risk.ForkedRuns + risk.UnfinishedRuns }
         select OfShare(risk.Set, BaseCase, $"risk:{Strings.NameOf(risk.Outcome)}:{stratum}", rate) with
         {
@@ -43,7 +43,7 @@ internal sealed class StudyEstimateRows(ScenarioResult result)
     private IEnumerable<EstimateRow> Beside(MetricEstimate one)
     {
         EstimateRow row = Of(one);
-        if (row.Source!.Criterion.Good is Good.Zero) yield return row.Part("absolute", one.Compared);
+        if (row.Source!.Criterion.Good is PreferredDirection.Zero) yield return row.Part("absolute", one.Compared);
         if (one is { SkewedMean: { } mean, Estimate: { } median })
             yield return row.Part("mean", new(mean, Statistic.Mean, median.Runs) { Censoring = one.MeanCensoring });
         yield return row.Share("runs-with-any", one.RunsWithAny);

@@ -87,7 +87,7 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
         Measurement[] runs = [.. sample.Runs.Where(run => run[WindowMetrics.FinalizationStall.Name] is not null)];
         if (runs is []) yield break;
         LivenessRow seen = new(sample.Scope.Set!, runs);
-        Figure longest = Figure.Longest(seen.Stalls is [] ? runs.Select(LivenessRow.StallOf) : seen.Stalls);
+        FormattedValue longest = FormattedValue.Longest(seen.Stalls is [] ? runs.Select(LivenessRow.StallOf) : seen.Stalls);
         yield return Extreme(WindowMetrics.FinalizationStall, "max", longest.Value, longest.Bound);
         yield return WithAny(WindowMetrics.FinalizationStall, seen.Stalls.Length);
         if (seen.HasSwitchover) yield return WithAny(WindowMetrics.MissedEpoch, seen.Missed);
@@ -104,7 +104,7 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
         EstimateRow WithAny(MetricDefinition metric, int affected) =>
             RowOf(metric).Share("runs-with-any", AmongRuns(affected, runs.Length));
 
-        EstimateRow Extreme(MetricDefinition metric, string end, double value, Bound bound = Bound.None) =>
+        EstimateRow Extreme(MetricDefinition metric, string end, double value, CensoringKind bound = CensoringKind.None) =>
             RowOf(metric).Part(end, new(value, default, runs.Length) { Censoring = bound }) with { Extreme = end };
     }
 

@@ -68,13 +68,13 @@ internal static class AffectedRuns
 
     /// <summary>Lines with the command that explains each warning.</summary>
     /// <param name="command">The command that tells a run's story.</param>
-    public static IEnumerable<string> Hints(IEnumerable<Diagnostic> diagnostics, Func<RunKey, string> command) =>
+    public static IEnumerable<string> Hints(IEnumerable<FindingGroup> diagnostics, Func<RunKey, string> command) =>
         Examples(diagnostics).Select(example =>
             $"Story of a run ({string.Join(", ", example.Of.Select(one => one.Code))}): {command(example.Run)}");
 
     /// <summary>The run that <c>explain</c> takes for the worst, among those that have a symptom or a finding; null
     /// if no finding is about runs.</summary>
-    public static RunKey? Worst(ScenarioResult result, IEnumerable<Diagnostic> diagnostics)
+    public static RunKey? Worst(ScenarioResult result, IEnumerable<FindingGroup> diagnostics)
     {
         Occurrence[] all = [.. ProblemRows.InOrder(diagnostics).SelectMany(one => one.Occurrences)];
 
@@ -88,9 +88,9 @@ internal static class AffectedRuns
     }
 
     /// <summary>An affected run for each warning about runs. Warnings share a run where they can.</summary>
-    private static IEnumerable<(RunKey Run, Diagnostic[] Of)> Examples(IEnumerable<Diagnostic> diagnostics)
+    private static IEnumerable<(RunKey Run, FindingGroup[] Of)> Examples(IEnumerable<FindingGroup> diagnostics)
     {
-        List<(Diagnostic Warning, RunKey[] Runs)> left = [.. diagnostics
+        List<(FindingGroup Warning, RunKey[] Runs)> left = [.. diagnostics
             .Select(one => (one, one.Occurrences.Where(found => !found.FollowsDivergence)
                 .SelectMany(found => found.Keys).ToArray()))
             .Where(one => one.Item2.Length > 0)];

@@ -13,7 +13,7 @@ internal static class BeaconKeyFindings
     public static IEnumerable<Occurrence> Of(ScenarioResult result) =>
         result.Samples.Where(sample => sample.Runs.Any(IsIn)).Select(Of);
 
-    public static Prose Say(FindingText text) => text.InRuns("Consensus nodes had no beacon key",
+    public static RichText Say(FindingText text) => text.InRuns("Consensus nodes had no beacon key",
         "with flow-go's default flags, they cannot restart in that epoch");
 
     /// <summary>Null if the records have only the number of nodes.</summary>
@@ -29,9 +29,9 @@ internal static class BeaconKeyFindings
         Measurement[] affected = [.. sample.Runs.Where(IsIn)];
         Measurement worst = affected.MaxBy(ShareOf)!;
         string upTo = affected.DistinctBy(ShareOf).Count() > 1 ? "up to " : "";
-        Prose nodes = worst.Health?.Keyless is { } keyless
+        RichText nodes = worst.Health?.Keyless is { } keyless
             ? Invariant($"{keyless.Nodes} of {keyless.Participants} nodes")
-            : Prose.Say($"{MetricFormatter.Percent(ShareOf(worst))} of the nodes");
+            : RichText.Say($"{MetricFormatter.Percent(ShareOf(worst))} of the nodes");
         string[] names =
             [.. affected.SelectMany(run => run.Health?.Keyless?.Each ?? [], (_, node) => node.Name).Distinct()];
         if (names is [var only]) nodes = only;

@@ -1,5 +1,5 @@
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
 
@@ -19,21 +19,21 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
     /// <summary>
     /// A full sentence: <c>Sealing stopped in 2 of 3 runs of a and in 1 of 3 runs of b, at 99 to 108 s.</c>
     /// </summary>
-    public Prose InRuns(Prose lead, string? advice = null) =>
+    public RichText InRuns(RichText lead, string? advice = null) =>
         Say($"{lead} {ListPlaces()}") + (advice is null ? "." : $"; {advice}.");
 
     /// <summary>Where and when the finding occurred. A detail that all occurrences share is given once.</summary>
-    public Prose ListPlaces()
+    public RichText ListPlaces()
     {
         bool isShared = all.Select(one => one.Detail).Distinct().Count() == 1;
         Occurrence[] named = [.. all.Take(isShort ? Strings.MostNamedSets : all.Count)];
-        List<Prose> places = [.. named.Select(one => Runs(result, one) + (isShared ? "" : Parenthesized(one.Detail)))];
+        List<RichText> places = [.. named.Select(one => Runs(result, one) + (isShared ? "" : Parenthesized(one.Detail)))];
         if (named.Length < all.Count) places.Add($"in {Count(all.Count - named.Length, "more case")}");
         return Joined(places, "and") + When() + (isShared ? Parenthesized(all[0].Detail) : "");
     }
 
     /// <summary>Joins occurrences whose details are full sentences.</summary>
-    public Prose Each() => Prose.Join(" ", all.Select(one => one.Detail!).Distinct());
+    public RichText Each() => RichText.Join(" ", all.Select(one => one.Detail!).Distinct());
 
     /// <summary>The affected runs, as in <c>in 2 of 3 runs of longer under condition 'slow'</c>.</summary>
     public static string Runs(ScenarioResult result, Occurrence one) =>
@@ -47,12 +47,12 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
             : null;
 
     /// <summary>Joins distinct details; null if there are none.</summary>
-    public static Prose? Details(params IEnumerable<Prose?> details) =>
-        Prose.Join("; ", details.OfType<Prose>().Distinct()) is { Text.Length: > 0 } text ? text : null;
+    public static RichText? Details(params IEnumerable<RichText?> details) =>
+        RichText.Join("; ", details.OfType<RichText>().Distinct()) is { Text.Length: > 0 } text ? text : null;
 
-    private static Prose Parenthesized(Prose? detail) => detail is null ? "" : Say($" ({detail})");
+    private static RichText Parenthesized(RichText? detail) => detail is null ? "" : Say($" ({detail})");
 
-    private Prose When() =>
+    private RichText When() =>
         (all.Min(one => one.Evidence.FirstSeconds), all.Max(one => one.Evidence.LastSeconds)) switch
         {
             (_, 0) => ", from the start",

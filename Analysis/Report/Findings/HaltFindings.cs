@@ -2,7 +2,7 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
 
@@ -38,11 +38,11 @@ internal static class HaltFindings
     }
 
     /// <summary>The length of the halts that operators repaired; null for none.</summary>
-    private static Prose? Repaired(IEnumerable<Measurement> runs)
+    private static RichText? Repaired(IEnumerable<Measurement> runs)
     {
-        Bounded[] lengths = [.. runs.Select(RunStalls.HaltOf).OfType<RunStall>()
+        CensoredValue[] lengths = [.. runs.Select(RunStalls.HaltOf).OfType<RunStall>()
             .Where(halt => halt.Ending is StallEnding.Repaired).Select(halt => halt.Length.Seconds)];
-        return lengths is [] ? null : Say($"for {Figure.Longest(lengths).Plainly}");
+        return lengths is [] ? null : Say($"for {FormattedValue.Longest(lengths).Plainly}");
     }
 
     /// <summary>Whether a scope has a sample's runs. Without a set or stratum, it has those of all.</summary>
@@ -73,7 +73,7 @@ internal static class HaltFindings
     ];
 
     /// <summary>One sentence on the halts of all sets and causes.</summary>
-    public static Prose SayHalts(FindingText text)
+    public static RichText SayHalts(FindingText text)
     {
         string[] leads = [.. text.All.Select(one => LeadOf(one.Evidence.Cause!)).Distinct()];
         return text.Of(text.All.GroupBy(one => one.Scope).Select(same => same.First() with
@@ -89,7 +89,7 @@ internal static class HaltFindings
     }
 
     /// <summary>The stages that halted for good; null if some halt has an <see cref="Ending"/>.</summary>
-    public static Prose? Halted(Occurrence[] some) => some.Any(one => Ending(one) is not null) ? null
+    public static RichText? Halted(Occurrence[] some) => some.Any(one => Ending(one) is not null) ? null
         : ProblemLabels.Causes(some, one => one.Evidence.Cause is "sealing" ? "sealing" : "finalization") + " halted";
 
     /// <summary>The label of a halt that ended, or still may; null for any other.</summary>
@@ -101,18 +101,18 @@ internal static class HaltFindings
         _ => null,
     };
 
-    public static IEnumerable<string> Remarks(Diagnostic halts)
+    public static IEnumerable<string> Remarks(FindingGroup halts)
     {
         if (halts.Occurrences.Any(one => one.Evidence.OfRuns > 1)) yield return "A halt can hide later problems.";
         if (halts.Occurrences.Select(one => one.Proviso).Distinct().ToArray() is [{ } shared])
             yield return $"Where sealing halted, {shared}.";
     }
 
-    public static Prose Stalled(Occurrence[] some)
+    public static RichText Stalled(Occurrence[] some)
     {
         bool isOpen = some.All(one => one.Evidence.Cause!.EndsWith(Open, StringComparison.Ordinal));
         return $"{ProblemLabels.Causes(some, one => one.Evidence.Cause!.Split('-')[0])} stalled "
-            + Say($"{(isOpen ? "until the end, " : "")}for {Figure.Largest(some.Select(one => one.Size!))}");
+            + Say($"{(isOpen ? "until the end, " : "")}for {FormattedValue.Largest(some.Select(one => one.Size!))}");
     }
 
     /// <summary>The longest outage of each stage, in each set and condition. Sealing has its own if only execution
@@ -129,7 +129,7 @@ internal static class HaltFindings
     {
         Dictionary<RunKey, RunStall> runs = stalls.OrderByDescending(one => one.Length.Seconds.Value)
             .DistinctBy(one => one.Run.Key).ToDictionary(one => one.Run.Key);
-        var longest = Figure.Longest(runs.Values.Select(one => one.Length.Seconds));
+        var longest = FormattedValue.Longest(runs.Values.Select(one => one.Length.Seconds));
         return new Occurrence(sample.Scope, new(runs.Count, sample.Runs.Count) { Cause = cause, Value = longest.Value })
         {
             IsIn = run => runs.ContainsKey(run.Key),
@@ -138,10 +138,10 @@ internal static class HaltFindings
         };
     }
 
-    public static Prose SayOutages(FindingText text) => MetricFormatter.Capitalized(Prose.Join("; ",
+    public static RichText SayOutages(FindingText text) => MetricFormatter.Capitalized(RichText.Join("; ",
         from layer in text.All.GroupBy(one => one.Evidence.Cause)
         let isSeveral = layer.DistinctBy(one => one.Size!.Cell.Text).Count() > 1
-        let longest = Figure.Largest(layer.Select(one => one.Size!))
+        let longest = FormattedValue.Largest(layer.Select(one => one.Size!))
         let isOpen = layer.Key!.EndsWith(Open, StringComparison.Ordinal)
         select Say($"{layer.Key.Split('-')[0]} stalled for {longest} ") + text.Of(layer.Select(one =>
             isSeveral ? one with { Detail = one.Size!.Plainly } : one)).ListPlaces()
@@ -191,12 +191,12 @@ internal static class HaltFindings
     }
 
     /// <summary>The length of the stalls that count only because the window closed; null for none.</summary>
-    private static Prose? EndedByItself(RunHalt[] halts)
+    private static RichText? EndedByItself(RunHalt[] halts)
     {
-        Bounded[] lengths = [.. halts.Select(halt => halt.Stall).OfType<RunStall>()
+        CensoredValue[] lengths = [.. halts.Select(halt => halt.Stall).OfType<RunStall>()
             .Where(stall => stall.Ending is StallEnding.Resumed).Select(stall => stall.Length.Seconds)];
         if (lengths is []) return null;
-        var longest = Figure.Longest(lengths);
+        var longest = FormattedValue.Longest(lengths);
         return $"{(lengths.Length > 1 ? "the longest stall" : "the stall")} ended by itself after {longest.Alone()}";
     }
 

@@ -1,6 +1,6 @@
 using FlowSim.Analysis.Result;
 using MathNet.Numerics.Distributions;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
@@ -33,15 +33,15 @@ internal static class HarmFindings
             Detail = Say($"for {one.Size}") + (isOpen ? ", and still at the end" : ""),
         };
 
-    public static Prose CollectionStalled(Occurrence[] some) =>
-        Say($"collection stalled for {Figure.Largest(some.Select(one => one.Size!))}")
+    public static RichText CollectionStalled(Occurrence[] some) =>
+        Say($"collection stalled for {FormattedValue.Largest(some.Select(one => one.Size!))}")
         + (some.All(one => one.Evidence.Cause is "to-the-end") ? " (still at the end of a run)" : "");
 
-    public static Prose RanOffSchedule(Occurrence[] some)
+    public static RichText RanOffSchedule(Occurrence[] some)
     {
         string side = ProblemLabels.Causes(some, one => one.Evidence.Cause!);
         if (some.All(one => one.Size is not null))
-            return $"the epoch ran {Figure.Largest(some.Select(one => one.Size!))} {side}";
+            return $"the epoch ran {FormattedValue.Largest(some.Select(one => one.Size!))} {side}";
         if (FindEpochError(some) is { } error) return $"the epoch ended {error.Plainly} {side}";
         if (some.Any(one => one.Evidence.Value is null || one.Size is not null)) return "the epoch ran off schedule";
         return $"the epoch was on course to end {ProblemLabels.LargestShare(some)} {side}";
@@ -58,11 +58,11 @@ internal static class HarmFindings
     }
 
     /// <summary>The measured end says more than a rate. Null unless every drifting run has one.</summary>
-    private static Figure? FindEpochError(Occurrence[] some)
+    private static FormattedValue? FindEpochError(Occurrence[] some)
     {
-        Bounded?[] errors = [.. some.SelectMany(one => one.Runs).Select(ScheduleSymptom.FindEpochError)];
+        CensoredValue?[] errors = [.. some.SelectMany(one => one.Runs).Select(ScheduleSymptom.FindEpochError)];
         return errors is [] || errors.Contains(null) ? null
-            : Figure.Longest(errors.Select(error => error!.Value.Magnitude));
+            : FormattedValue.Longest(errors.Select(error => error!.Value.Magnitude));
     }
 
     /// <summary>Finds the sets that cannot hold the target view time, or do not return to their schedule.</summary>
@@ -73,8 +73,8 @@ internal static class HarmFindings
         where drift is not null || !found.Symptom.IsConsequence
         let mean = drift ?? found.Symptom.Worst.Size!.Value.Value
         let side = mean < 0 ? "early" : "late"
-        let size = drift is not null ? null : Figure.Largest(found.Symptom.Each
-            .Select(run => Figure.Duration(Math.Abs(run.ErrorSeconds ?? 0))))
+        let size = drift is not null ? null : FormattedValue.Largest(found.Symptom.Each
+            .Select(run => FormattedValue.Duration(Math.Abs(run.ErrorSeconds ?? 0))))
         let reason = found.Symptom.Runs.All(run => run.Health is { HasWrongClocks: true })
             ? "as wrong clocks misled cruise control" : "and has not recovered"
         let isKnown = drift is null || KeyMetricText.IsTypical(mean, found.Sample.Runs)
@@ -93,7 +93,7 @@ internal static class HarmFindings
                 ({ } error, _) => Say($"the run ends {error} {side}, {reason}"),
                 (_, false) => $"epochs may end {side}; longer runs would tell",
                 _ => Say($"at this rate, epochs end {MetricFormatter.Percent(Math.Abs(mean))} {side}: "
-                    + $"{Figure.Duration(Math.Abs(mean) * WeekSeconds)} in a week"),
+                    + $"{FormattedValue.Duration(Math.Abs(mean) * WeekSeconds)} in a week"),
             },
         };
 }

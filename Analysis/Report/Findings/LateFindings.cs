@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 internal static class LateFindings
 {
     /// <summary>A finding within the counted period, and then after it. A part without runs is left out.</summary>
-    public static IEnumerable<Diagnostic> Split(ScenarioResult result, Diagnostic finding)
+    public static IEnumerable<FindingGroup> Split(ScenarioResult result, FindingGroup finding)
     {
         if (result.Runs <= 1 || !finding.CountsRuns || MetricOf(result, finding.Rule) is not { } metric)
             return [finding];

@@ -16,7 +16,7 @@ internal static class LiveChangeFindings
             Evidence = one.Evidence with { Cause = Strings.NameOf(problem.Kind), Count = problem.Nodes },
         };
 
-    public static Prose Say(FindingText text) => Prose.Join(" ",
+    public static RichText Say(FindingText text) => RichText.Join(" ",
         text.All.GroupBy(one => one.Label!).Select(same => text.Of(same).InRuns(same.Key)));
 
     private static string? LabelOf(ProblemKind kind) => kind switch

@@ -18,13 +18,13 @@ internal static class LossFindings
     /// fate is still open.</summary>
     public static bool WouldShow(Measurement run) => run is { Health.Fates.Submitted: > 0, Clock: null }
         && !RunStalls.Outages(run).Any(stall => stall.IsOpen)
-        && run.Find(LossMetrics.Lost.Name) is not { Bound: Bound.AtLeast };
+        && run.Find(LossMetrics.Lost.Name) is not { Bound: CensoringKind.AtLeast };
 
     /// <summary>Whether the count of losses says all about unsealed transactions.</summary>
     public static bool HasNoLateSeals(Occurrence one) => one.Runs.All(run =>
         LossText.HasLoss(run) && run.Health!.LateShare < UnsealedText.Negligible);
 
-    public static Prose Say(FindingText text) =>
+    public static RichText Say(FindingText text) =>
         text.InRuns($"{MetricFormatter.Capitalized(LossText.Clause(text.All.SelectMany(one => one.Runs)))},");
 
     private static Occurrence InSample(ScopedRuns sample)
@@ -39,7 +39,7 @@ internal static class LossFindings
         return new(sample.Scope, evidence)
         {
             IsIn = LossText.HasLoss,
-            Size = Figure.Largest(fates.Select(one => new Figure(one.Failed, Notation.Count))),
+            Size = FormattedValue.Largest(fates.Select(one => new FormattedValue(one.Failed, Notation.Count))),
         };
     }
 }

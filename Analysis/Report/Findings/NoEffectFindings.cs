@@ -9,11 +9,11 @@ internal static class NoEffectFindings
 {
     /// <summary>One occurrence per cause. Its <c>cause</c> lists the keys' paths.</summary>
     public static IEnumerable<Occurrence> OfKeys(ScenarioResult result) =>
-        from same in IdleKeyText.ByCause(result.IdleKeys)
+        from same in IneffectiveKeyText.ByCause(result.IdleKeys)
         let paths = string.Join(", ", same.Select(key => key.Path).Distinct())
         select new Occurrence(new FindingScope(), new FindingEvidence { Cause = paths })
         {
-            Detail = IdleKeyText.Sentence(same),
+            Detail = IneffectiveKeyText.Sentence(same),
         };
 
     public static IEnumerable<Occurrence> OfRuns(ScenarioResult result) =>
@@ -28,22 +28,22 @@ internal static class NoEffectFindings
         select new Occurrence(scope, new FindingEvidence
         {
             Cause = one.CannotApply ? "cannot-apply" : "did-not-arise",
-            Value = one.CannotApply ? null : Missed.Share(one.Seeds),
+            Value = one.CannotApply ? null : ZeroEventBound.Share(one.Seeds),
         })
         { Unchanged = one };
 
     /// <summary>The sentences on idle keys, and then those on unchanged runs.</summary>
-    public static Prose Say(FindingText text)
+    public static RichText Say(FindingText text)
     {
         ILookup<bool, Occurrence> isKey = text.All.ToLookup(one => one.Unchanged is null);
-        IReadOnlyList<IdleKey> told = isKey[true].Any() ? text.Result.IdleKeys : [];
-        IEnumerable<Prose> runs =
+        IReadOnlyList<IneffectiveKey> told = isKey[true].Any() ? text.Result.IdleKeys : [];
+        IEnumerable<RichText> runs =
             from one in isKey[false].Select(found => found.Unchanged!)
             where !IsExplained(one, told)
             group one by (IsVariant(one), one.CannotApply, Reason: Reason(one, text.Result)) into same
             select same.Key.Reason is { } reason ? $"No run changed with {Names([.. same])}, as {reason}."
                 : Sentence([.. same]);
-        return Prose.Join(" ", isKey[true].Select(one => one.Detail!).Concat(runs));
+        return RichText.Join(" ", isKey[true].Select(one => one.Detail!).Concat(runs));
     }
 
     /// <summary>Why an input that applies changed no run; null if that is not known.</summary>
@@ -58,7 +58,7 @@ internal static class NoEffectFindings
     }
 
     /// <summary>Whether the sentences on idle keys already say why something changed no run.</summary>
-    private static bool IsExplained(UnchangedInput one, IReadOnlyList<IdleKey> told) => one.CannotApply
+    private static bool IsExplained(UnchangedInput one, IReadOnlyList<IneffectiveKey> told) => one.CannotApply
         && (IsVariant(one) ? told.Any(key => key.Variants.Contains(one.Name))
             : one.Keys.Count > 0 && one.Keys.All(path => told.Any(key => key.Covers(path))));
 
@@ -72,7 +72,7 @@ internal static class NoEffectFindings
     public static bool IsFinding(ScenarioResult result, UnchangedInput one) =>
         one.Kind is not VariedKind.BuiltInVariant || result.Unchanged.NoVariantDiffers;
 
-    private static Prose Sentence(UnchangedInput[] same)
+    private static RichText Sentence(UnchangedInput[] same)
     {
         bool isOne = same.Length == 1;
         string[] keys = [.. same.SelectMany(one => one.Keys).Distinct()];
@@ -86,10 +86,10 @@ internal static class NoEffectFindings
 
         int seeds = same.Min(one => one.Seeds);
         bool isPlural = named is null ? !isOne : keys.Length > 1;
-        return Prose.Say($"{start}: in {Count(seeds, "seed")}, no situation arose in which "
+        return RichText.Say($"{start}: in {Count(seeds, "seed")}, no situation arose in which "
             + $"{named ?? (isOne ? "it" : "they")} "
             + $"{(isPlural ? "matter" : "matters")}. One may in up to "
-            + $"{MetricFormatter.Percent(Missed.Share(seeds))} of runs; ")
+            + $"{MetricFormatter.Percent(ZeroEventBound.Share(seeds))} of runs; ")
             + "add seeds, or provoke it.";
     }
 

@@ -45,7 +45,7 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
 
     /// <summary>The size of the finding in the affected runs, such as their longest stall; null if it has none.
     /// </summary>
-    public Figure? Size { get; init; }
+    public FormattedValue? Size { get; init; }
 
     /// <summary>The affected runs, which <see cref="AffectedRuns"/> fills in.</summary>
     public IReadOnlyList<Measurement> Runs { get; init; } = [];
@@ -78,7 +78,7 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     public string? Label { get; init; }
 
     /// <summary>Text to add to the run counts, or the whole sentence if there are no counts.</summary>
-    public Prose? Detail { get; init; }
+    public RichText? Detail { get; init; }
 
     /// <summary>
     /// Whether the report's conclusion already states this finding. If so, the finding is printed only as a note.

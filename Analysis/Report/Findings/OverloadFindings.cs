@@ -28,9 +28,9 @@ internal static class OverloadFindings
         foreach (Occurrence trend in trends) yield return trend;
     }
 
-    public static Prose Say(FindingText text)
+    public static RichText Say(FindingText text)
     {
-        List<Prose> sentences =
+        List<RichText> sentences =
         [
             .. from stage in text.All.Where(one => !one.IsTrendOnly)
                    .GroupBy(one => OverloadText.Clause([one.Overload!]))
@@ -40,7 +40,7 @@ internal static class OverloadFindings
         ];
         Occurrence[] trends = [.. text.All.Where(one => one.IsTrendOnly)];
         if (trends.Length > 0) sentences.Insert(0, text.Of(trends).Each());
-        return Prose.Join(" ", sentences);
+        return RichText.Join(" ", sentences);
     }
 
     /// <summary>Names the stages; null if only a growing latency shows some overload.</summary>
@@ -48,14 +48,14 @@ internal static class OverloadFindings
         some.Any(found => found.Overload is null) ? null : OverloadText.Clause(some.Select(found => found.Overload!));
 
     /// <summary>The same with the capacity.</summary>
-    public static Prose? Overloaded(Occurrence[] some)
+    public static RichText? Overloaded(Occurrence[] some)
     {
         if (Name(some) is not { } stages) return null;
         if (some.MaxBy(one => one.Overload!.Load)!.Overload is { Stage: LoadedStage.Gossip } gossip
             && some.All(one => one.Overload!.Stage is LoadedStage.Gossip))
-            return Prose.Say($"{OverloadText.Clause([gossip])} ({OverloadText.Rates(gossip)})");
-        Prose[] capacities = [.. some.Select(one => (Prose)OverloadText.Capacity(one.Overload!)).Distinct()];
-        return stages + (capacities is [var only] ? Prose.Say($" (capacity {only})") : "");
+            return RichText.Say($"{OverloadText.Clause([gossip])} ({OverloadText.Rates(gossip)})");
+        RichText[] capacities = [.. some.Select(one => (RichText)OverloadText.Capacity(one.Overload!)).Distinct()];
+        return stages + (capacities is [var only] ? RichText.Say($" (capacity {only})") : "");
     }
 
     private static Occurrence OfStage(ScopedRuns sample, Dictionary<RunKey, Overload> byRun)

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
@@ -78,7 +78,7 @@ internal static class ProblemFindings
         };
 
     /// <summary>What reverses a verdict, with the labels that the result gives its sets.</summary>
-    private static Prose? Reversal(ScenarioResult result, ResultProblem problem)
+    private static RichText? Reversal(ScenarioResult result, ResultProblem problem)
     {
         if (problem.Challenged is { } answer) return SensitivityText.Change(result.Scenario, answer);
         if (problem.Set is not { } set || result.Robustness?.LossesOf(set).Any() is not true) return problem.Detail;

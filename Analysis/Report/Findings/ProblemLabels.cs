@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Says in a clause what some occurrences of a finding have in common, with the largest size.</summary>
 internal static class ProblemLabels
 {
-    public static Prose Describe(Diagnostic finding, Occurrence[] some)
+    public static RichText Describe(FindingGroup finding, Occurrence[] some)
     {
         FindingRule rule = finding.Rule;
         if (rule.Clause?.Invoke(some) is { } sized) return MetricFormatter.Capitalized(sized);
@@ -16,7 +16,7 @@ internal static class ProblemLabels
     }
 
     /// <summary>The same without any value.</summary>
-    public static string Name(Diagnostic finding, Occurrence[] some) =>
+    public static string Name(FindingGroup finding, Occurrence[] some) =>
         finding.Rule.Clause is null || finding.Rule.Rank is OutcomeRank.Halt ? Describe(finding, some).Text
             : MetricFormatter.Capitalized(finding.Rule.Name?.Invoke(some) ?? finding.Rule.Label!);
 
@@ -24,7 +24,7 @@ internal static class ProblemLabels
         result is { Runs: 1, Samples.Count: <= 1, Conditions.Count: 1 };
 
     /// <summary>When a problem began in the only run, to follow its label; empty if that is not known.</summary>
-    public static Prose Onset(FindingRule rule, Occurrence[] some)
+    public static RichText Onset(FindingRule rule, Occurrence[] some)
     {
         if (some.Min(one => one.Evidence.FirstSeconds) is not { } onset) return "";
         bool isFinal = rule.Rank is OutcomeRank.Halt && some.All(one => rule.KindOf(one) is null);
@@ -41,7 +41,7 @@ internal static class ProblemLabels
     }
 
     /// <summary>The largest share. That of one run, or the pooled drift of one set, is exact.</summary>
-    public static Prose LargestShare(Occurrence[] some) =>
+    public static RichText LargestShare(Occurrence[] some) =>
         (some is [{ Evidence: { Runs: 1 } or { Metric: not null } }] ? "" : "up to ")
         + MetricFormatter.Percent(some.Max(one => Math.Abs(one.Evidence.Value!.Value)));
 }

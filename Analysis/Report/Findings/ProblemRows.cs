@@ -12,7 +12,7 @@ internal sealed record RunCount(int Runs, int OfRuns, RunKey? Example, bool IsLo
 }
 
 /// <summary>A finding, or one of its kinds or causes, with the affected runs of each set and condition.</summary>
-internal sealed record ProblemRow(Diagnostic Finding, string Label, IReadOnlyDictionary<FindingScope, RunCount> Counts)
+internal sealed record ProblemRow(FindingGroup Finding, string Label, IReadOnlyDictionary<FindingScope, RunCount> Counts)
 {
     public bool IsPart { get; init; }
 
@@ -25,12 +25,12 @@ internal static class ProblemRows
 {
     /// <summary>Errors, then symptoms by their gravity, then other findings. Losses are last, as most restarts have
     /// some.</summary>
-    public static IEnumerable<Diagnostic> InOrder(IEnumerable<Diagnostic> all) => all.OrderBy(one =>
+    public static IEnumerable<FindingGroup> InOrder(IEnumerable<FindingGroup> all) => all.OrderBy(one =>
         (one.Severity is not FindingSeverity.Error, (int?)one.Rule.Symptom ?? int.MaxValue,
             one.Rule is { Rank: OutcomeRank.Losses, Mention: Mention.Never }));
 
     /// <summary>A finding's row, a row for each of its kinds if it has several, and its causes.</summary>
-    public static IEnumerable<ProblemRow> Of(ScenarioResult result, Diagnostic finding)
+    public static IEnumerable<ProblemRow> Of(ScenarioResult result, FindingGroup finding)
     {
         ProblemRow whole = Row([.. finding.Occurrences]);
         IGrouping<string?, Occurrence>[] kinds = [.. finding.Occurrences.GroupBy(finding.Rule.KindOf)];

@@ -6,9 +6,9 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Gives findings the sets by which an answer counts them.</summary>
 internal static class ProblemScopes
 {
-    public static (ScenarioResult, Diagnostic[]) Of(ScenarioResult result, IEnumerable<Diagnostic> findings)
+    public static (ScenarioResult, FindingGroup[]) Of(ScenarioResult result, IEnumerable<FindingGroup> findings)
     {
-        Diagnostic[] all = [.. findings.SelectMany(one => LateFindings.Split(result, BySet(result, one)))];
+        FindingGroup[] all = [.. findings.SelectMany(one => LateFindings.Split(result, BySet(result, one)))];
 
         // Each ordering is only one of a mechanism's runs.
         if (result.Limitations is { } table)
@@ -22,7 +22,7 @@ internal static class ProblemScopes
 
     /// <summary>Splits the occurrences in which a map, grid or study pools its sets. The finding on limits names only
     /// the leading sets, so its row also gets the breaches of the others.</summary>
-    public static Diagnostic BySet(ScenarioResult result, Diagnostic finding) => finding with
+    public static FindingGroup BySet(ScenarioResult result, FindingGroup finding) => finding with
     {
         Occurrences = finding is { Rule.InAllSets: { } inAllSets, CountsRuns: true }
             ? [.. inAllSets(result).Select(one => AffectedRuns.Added(finding.Rule, one, result))]
@@ -56,8 +56,8 @@ internal static class ProblemScopes
     }
 
     /// <param name="nameOf">The group of a set; null if another set has the same runs.</param>
-    private static (ScenarioResult, Diagnostic[]) Regrouped(
-        ScenarioResult result, Diagnostic[] findings, Func<string, string?> nameOf)
+    private static (ScenarioResult, FindingGroup[]) Regrouped(
+        ScenarioResult result, FindingGroup[] findings, Func<string, string?> nameOf)
     {
         ILookup<FindingScope, Measurement> runs = result.Samples.Where(sample => IsKept(sample.Scope))
             .SelectMany(sample => sample.Runs, (sample, run) => (Scope: Wider(sample.Scope), run))

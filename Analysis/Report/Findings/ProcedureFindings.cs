@@ -18,7 +18,7 @@ internal static class ProcedureFindings
             IsIn = Overran,
         };
 
-    public static Prose OverrunText(FindingText text) => text.InRuns("The procedure outlasted its time",
+    public static RichText OverrunText(FindingText text) => text.InRuns("The procedure outlasted its time",
         "rates can miss what happened later, so write a longer 'within'");
 
     /// <summary>The most nodes that a procedure left on the old image in a run; null if other actions were skipped too.

@@ -1,6 +1,6 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
@@ -29,7 +29,7 @@ internal static class RuleFindings
             {
                 Affected = [.. sample.Runs.Where(run => run.Clamps is { } own && of(own).Raised + of(own).Lowered > 0)
                     .Select(run => run.Key)],
-                Detail = $"The {rule} rule of {sample.Scope.Set} was clamped " + Prose.Join(" and ",
+                Detail = $"The {rule} rule of {sample.Scope.Set} was clamped " + RichText.Join(" and ",
                     ends.Where(one => one.Share > 0).Select(one =>
                         Say($"to the {one.End} {limit} in {Notation.Rate.Text(one.Share)}")))
                     + $" of its calls{Places.Under(result, sample.Scope)}.",
@@ -37,7 +37,7 @@ internal static class RuleFindings
         }
     }
 
-    public static Prose WasClamped(Occurrence[] some) =>
+    public static RichText WasClamped(Occurrence[] some) =>
         $"your {ProblemLabels.Causes(some, one => one.Evidence.Cause!)} "
-        + Prose.Say($"rule was clamped in {ProblemLabels.LargestShare(some)} of its calls");
+        + RichText.Say($"rule was clamped in {ProblemLabels.LargestShare(some)} of its calls");
 }

@@ -32,7 +32,7 @@ internal static class StudyFindings
         result.Limits.Where(limit => limit.Runs > 0).Select(limit => Of(result, limit));
 
     /// <summary>The whole sentence, if only one set and condition breaks a limit.</summary>
-    public static IEnumerable<string> OnlyBreach(Diagnostic finding) =>
+    public static IEnumerable<string> OnlyBreach(FindingGroup finding) =>
         finding.Occurrences.DistinctBy(one => one.Scope).Count() == 1 ? [finding.Text] : [];
 
     private static Occurrence Of(ScenarioResult result, LimitResult limit) => new(
@@ -116,12 +116,12 @@ internal static class StudyFindings
         { Tune: { } tune } => tune.Chosen.Select(one => one.Set).DefaultIfEmpty(tune.Today),
         { Sets.Count: 1 } => result.Sets,
         { Committees: { } sizes } => sizes.Where(one => one.MeetsLimits is true).Select(one => one.Set),
-        { Decision: { } decision } when ReadoutLeads.Recommended(result, decision) is [_, ..] best =>
+        { Decision: { } decision } when RankingLeaders.Recommended(result, decision) is [_, ..] best =>
             best.Union(decision.Ranking.Where(set => set.IsEligible && result.HasDefaultMetric).Select(set => set.Set)),
         _ => result.Sets.Where(set => LimitText.Of(result, set).All(limit => limit.State is not LimitState.Broken)),
     };
 
-    private static Prose Text(ScenarioResult result, LimitResult limit)
+    private static RichText Text(ScenarioResult result, LimitResult limit)
     {
         string runs = Invariant($"{limit.Runs} of {Count(limit.OfRuns, "run")}");
         if (limit.State is not LimitState.Met)
@@ -132,7 +132,7 @@ internal static class StudyFindings
 
         EndlessWaits? never = KeyMetricText.RunsOf(result, limit.Set, limit.Condition)
             .Select(run => Comparison.EndlessQuantiles.InRun(run, limit.Metric)).MaxBy(waits => waits?.Share);
-        Prose worst = limit.WorstCensoring is Bound.InPart ? "censored by a halt"
+        RichText worst = limit.WorstCensoring is CensoringKind.InPart ? "censored by a halt"
             : "worst: " + new MetricFormatter(limit.Quantity, [limit.Worst]).Text(
                 new IntervalEstimate(limit.Worst!.Value, Statistic.Median, 1)
                 { Censoring = limit.WorstCensoring, Never = never });
@@ -151,12 +151,12 @@ internal static class StudyFindings
             Large = one,
         };
 
-    public static Prose SayLargeOperators(FindingText text) =>
+    public static RichText SayLargeOperators(FindingText text) =>
         OperatorText.Sentences([.. text.All.Select(one => one.Large!)]);
 
     public static IEnumerable<Occurrence> Overrides(ScenarioResult result) => result.OverriddenConditions.Select(one =>
         new Occurrence(new FindingScope(one.Set, one.Variant), new FindingEvidence { Cause = one.Keys }));
 
-    public static Prose SayOverrides(FindingText text) => OverrideText.Say(
+    public static RichText SayOverrides(FindingText text) => OverrideText.Say(
         text.All.Select(one => new CancelledOverride(one.Scope.Condition!, one.Scope.Set!, one.Evidence.Cause!)));
 }

@@ -1,7 +1,7 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
@@ -20,17 +20,17 @@ internal static class SymptomFindings
             .Select(one => Of(one.Sample, one.Symptom)));
     };
 
-    public static Prose SayUnsealed(FindingText text) =>
+    public static RichText SayUnsealed(FindingText text) =>
         SayShare(text, UnsealedText.Predicate(text.All.SelectMany(one => one.Runs)));
 
-    public static Prose Unsealed(Occurrence[] some) => ProblemLabels.LargestShare(some)
+    public static RichText Unsealed(Occurrence[] some) => ProblemLabels.LargestShare(some)
         + $" of transactions {UnsealedText.Predicate(some.SelectMany(one => one.Runs))}";
 
-    public static Prose FailedScripts(IEnumerable<Occurrence> some) =>
+    public static RichText FailedScripts(IEnumerable<Occurrence> some) =>
         ProblemLabels.LargestShare([.. some]) + " of scripts failed in the worst two minutes";
 
     /// <summary>Opens with the largest share, as in <c>Up to 74% of transactions were not sealed</c>.</summary>
-    public static Prose SayShare(FindingText text, string predicate) =>
+    public static RichText SayShare(FindingText text, string predicate) =>
         text.Of(text.All.Select(one => text.All.All(other => Equals(other.Detail, one.Detail))
             ? one with { Detail = null } : one)).InRuns((text.All.Sum(one => one.Evidence.Runs) > 1 ? "Up to " : "")
             + Say($"{MetricFormatter.Percent(text.All.Max(one => one.Evidence.Value!.Value))} of transactions "
@@ -39,7 +39,7 @@ internal static class SymptomFindings
     public static string EndOfFallback(Occurrence[] some)
     {
         Measurement[] runs = [.. some.SelectMany(one => one.Runs)];
-        int ended = runs.Count(run => run.Health?.Fallback is { Bound: Statistics.Bound.None });
+        int ended = runs.Count(run => run.Health?.Fallback is { Bound: Statistics.CensoringKind.None });
         if (runs.Any(run => run.Health?.Fallback is null)) return "";
         if (ended == 0) return ", and did not end";
         return ended == runs.Length ? ", and later ended" : $", and ended in {Count(ended, "run")}";
@@ -54,7 +54,7 @@ internal static class SymptomFindings
         ? ", because the DKG failed"
         : null;
 
-    public static Prose SayCrashLoops(FindingText text) =>
+    public static RichText SayCrashLoops(FindingText text) =>
         text.InRuns(MetricFormatter.Capitalized(CrashText.Clause(text.All.SelectMany(one => one.Runs))));
 
     public static IEnumerable<(ScopedRuns Sample, SharedSymptom Symptom)> In(ScenarioResult result, SymptomKind kind) =>
@@ -94,7 +94,7 @@ internal static class SymptomFindings
             _ => found,
         };
 
-        Occurrence With(int? count, double? value, Prose detail, string? cause = null) => found with
+        Occurrence With(int? count, double? value, RichText detail, string? cause = null) => found with
         {
             Evidence = found.Evidence with { Count = count, Value = value, Cause = cause },
             Detail = detail,

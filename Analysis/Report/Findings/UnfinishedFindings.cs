@@ -23,13 +23,13 @@ internal static class UnfinishedFindings
             Detail = problem.Kind switch
             {
                 ProblemKind.EpochsUsedUp => "the epochs were used up before the duration; write longer epochs",
-                ProblemKind.FaultNotReached => Prose.Say($"a fault never began: {one.Detail}{advice}"),
-                ProblemKind.ActionTooLate => Prose.Say($"{one.Detail}{advice}"),
+                ProblemKind.FaultNotReached => RichText.Say($"a fault never began: {one.Detail}{advice}"),
+                ProblemKind.ActionTooLate => RichText.Say($"{one.Detail}{advice}"),
                 _ => one.Detail,
             },
         };
 
-    public static Prose Say(FindingText text) => Prose.Join(" ", text.All.GroupBy(LeadOf)
+    public static RichText Say(FindingText text) => RichText.Join(" ", text.All.GroupBy(LeadOf)
         .Select(same => text.Of(same).InRuns(same.Key, Advice([.. same]))));
 
     /// <summary>Whether the end of the runs censors how many nodes diverge.</summary>
@@ -47,7 +47,7 @@ internal static class UnfinishedFindings
         : (all.Any(one => one.IsLowerBound) ? "they may yet diverge, so " : "")
             + $"write {all[0].Duration} to observe their return";
 
-    public static IEnumerable<string> Remedies(Diagnostic finding) => finding.Occurrences.GroupBy(LeadOf).SelectMany(
+    public static IEnumerable<string> Remedies(FindingGroup finding) => finding.Occurrences.GroupBy(LeadOf).SelectMany(
         same => Advice([.. same]) is { } advice ? [$"Some nodes were not back at the end; {advice}."]
             : same.DistinctBy(one => one.Evidence.Cause).Select(one => $"{same.Key}: {one.Detail}."));
 

@@ -90,7 +90,7 @@ internal static class UpgradeFindings
         });
 
     /// <summary>The sentences on plan deviations. A gate that stops a rollout has done its job.</summary>
-    public static Prose PlanDeviationText(FindingText text) => Prose.Join(" ", text.All.Select(Deviation)
+    public static RichText PlanDeviationText(FindingText text) => RichText.Join(" ", text.All.Select(Deviation)
         .GroupBy(one => one.What, one => one.Where)
         .Select(same => text.Of(same).InRuns(same.Key)));
 

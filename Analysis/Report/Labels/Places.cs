@@ -3,7 +3,7 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Names the sets and conditions in which something happened.</summary>
-internal sealed class Places(ScenarioResult result, ReadoutNames names)
+internal sealed class Places(ScenarioResult result, DisplayNames names)
 {
     /// <summary>For instance <c> with hcu under 'outage'</c>; empty if the result has no other place.</summary>
     public string Locate(IReadOnlyCollection<FindingScope> scopes) => string.Join(", and",

@@ -3,20 +3,20 @@ using FlowSim.Analysis.Measures;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>A formatted value of a <see cref="KeyTable"/>.</summary>
-internal sealed record KeyCell(Prose Content, Tone Tone = Tone.Plain)
+internal sealed record KeyCell(RichText Content, Tone Tone = Tone.Plain)
 {
     /// <summary>A narrow cell with a figure and its interval.</summary>
-    public KeyCell(Figure figure)
+    public KeyCell(FormattedValue figure)
         : this(figure.Compact) => Figure = figure;
 
     /// <summary>The estimate that the text gives; null for a label or a count.</summary>
-    public Figure? Figure { get; init; }
+    public FormattedValue? Figure { get; init; }
 
     /// <summary>The value as a sentence gives it, without its interval.</summary>
-    public Prose Words { get => field ?? Figure?.Words ?? Content; init; }
+    public RichText Words { get => field ?? Figure?.Words ?? Content; init; }
 
     /// <summary>The value as a block gives it: with the mark of a bound, but without its interval.</summary>
-    public Prose Amount { get => field ?? Figure?.Narrow ?? Content; init; }
+    public RichText Amount { get => field ?? Figure?.Narrow ?? Content; init; }
 
     public string Text => Content.Text;
 

@@ -21,11 +21,11 @@ internal sealed record SummaryTable(
 
     /// <summary>A table whose cells keep their figures.</summary>
     [OverloadResolutionPriority(-1)]
-    internal SummaryTable(string title, IReadOnlyList<string> header, IReadOnlyList<IReadOnlyList<Prose>> cells,
+    internal SummaryTable(string title, IReadOnlyList<string> header, IReadOnlyList<IReadOnlyList<RichText>> cells,
         IReadOnlyList<string> notes) : this(title, header, Rows: [], notes) => Cells = cells;
 
     /// <summary>The cells with their figures. Rows that were given as text have none.</summary>
-    internal IReadOnlyList<IReadOnlyList<Prose>> Cells
+    internal IReadOnlyList<IReadOnlyList<RichText>> Cells
     {
         get => [.. Rows.Select(row => row is TypedRow typed ? typed.Cells : [.. row])];
         init => Rows = [.. value.Select(row => new TypedRow(row))];
@@ -49,7 +49,7 @@ internal sealed record SummaryTable(
     {
         Header = [Header[0], "", .. Header.Skip(1)],
         Cells = [.. Cells.Zip(Groups, (row, group) =>
-            (Prose[])[row[0], MetricFormatter.InLowerCase(group), .. row.Skip(1)])],
+            (RichText[])[row[0], MetricFormatter.InLowerCase(group), .. row.Skip(1)])],
         LabelColumns = LabelColumns + 1,
         Groups = [],
         Keys = [.. Keys.Select(row => (EstimateKey?[])[null, .. row])],
@@ -137,7 +137,7 @@ internal sealed record SummaryTable(
 
     /// <summary>A set's estimate, plus what its confidence interval hides: unmeasured runs, runs with a failure, and an
     /// outlying worst run.</summary>
-    public static string FigureText(SetFigure figure, MetricDefinition metric)
+    public static string FigureText(SetEstimate figure, MetricDefinition metric)
     {
         if (figure.Estimate is not { } estimate) return NotMeasured;
         if (figure.Any is { } any)
@@ -150,7 +150,7 @@ internal sealed record SummaryTable(
         string text = estimate.ToText(metric.Decimals) + Estimate.MeanText(figure.MeanBeside, metric.Decimals);
         if (estimate.N != figure.Runs) text += FormattableString.Invariant($" of {figure.Runs} runs");
         return FarOff(figure, metric) is { } worst
-            ? $"{text}, worst {Bounded.Sign(worst.Bound)}"
+            ? $"{text}, worst {CensoredValue.Sign(worst.Bound)}"
                 + worst.Value.ToString("F" + metric.Decimals.ToString(CultureInfo.InvariantCulture),
                     CultureInfo.InvariantCulture)
             : text;
@@ -160,7 +160,7 @@ internal sealed record SummaryTable(
     /// The worst run's value if it is an outlier, else null. An outlier lies further from the CI than both the CI's
     /// width and the equivalence margin.
     /// </summary>
-    internal static Bounded? FarOff(SetFigure figure, MetricDefinition metric)
+    internal static CensoredValue? FarOff(SetEstimate figure, MetricDefinition metric)
     {
         if (figure.Estimate is not { HasInterval: true, IsRange: true, Unfinished: 0 } estimate
             || figure.Worst is not { } worst) return null;
@@ -187,7 +187,7 @@ internal sealed record SummaryTable(
     public static IEnumerable<string> AlikeNotes(Study study)
     {
         if (!study.Metrics.Any(metric => metric.Sets.Any(IsAlike))) yield break;
-        yield return $"identical in all runs: there is no CI; {Missed.Text(study.Seeds)}";
+        yield return $"identical in all runs: there is no CI; {ZeroEventBound.Text(study.Seeds)}";
     }
 
     /// <summary>Notes on overloaded stages, whose latencies grow with the run's length.</summary>
@@ -201,13 +201,13 @@ internal sealed record SummaryTable(
             + $"{Notation.Tenths.Text(load)}, so latencies behind that stage grow "
             + "with the length of the run and are marked ≥";
 
-    private static bool IsAlike(SetFigure figure) =>
+    private static bool IsAlike(SetEstimate figure) =>
         figure is { Any: null, Estimate: { HasInterval: true, HasSpread: false } };
 
     /// <summary>Notes with tail quantiles of a metric's magnitude, which the mean hides.</summary>
     public static IEnumerable<string> MagnitudeNotes(Study study)
     {
-        foreach ((MetricDefinition metric, SetFigure figure) in study.Metrics.SelectMany(
+        foreach ((MetricDefinition metric, SetEstimate figure) in study.Metrics.SelectMany(
             comparison => comparison.Sets.Select(figure => (comparison.Metric, figure))))
         {
             if (figure.Magnitudes.Count == 0) continue;
@@ -248,9 +248,9 @@ internal sealed record SummaryTable(
     private static string Escaped(string cell) => Quote.Markdown(cell, MarkdownPlace.Cell);
 
     /// <summary>A row that prints its cells when they are read.</summary>
-    private sealed class TypedRow(IReadOnlyList<Prose> cells) : IReadOnlyList<string>
+    private sealed class TypedRow(IReadOnlyList<RichText> cells) : IReadOnlyList<string>
     {
-        public IReadOnlyList<Prose> Cells => cells;
+        public IReadOnlyList<RichText> Cells => cells;
 
         public int Count => cells.Count;
 

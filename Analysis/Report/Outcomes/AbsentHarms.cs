@@ -47,15 +47,15 @@ internal sealed class AbsentHarms(Outcomes outcomes)
         bool isAffected = outcomes.All.Where(finding => finding.Code == rule.Code)
             .SelectMany(finding => finding.Occurrences).Any(found => result.AsSampled(found.Scope) == scope);
         if (isAffected || !sample.Runs.All(Symptoms.AreStored)) return null;
-        if (rule.Tally == Tally.Halts) return sample.Runs.Any(RunStalls.HasHalt) ? null : "no halt";
+        if (rule.Tally == CountedRate.Halts) return sample.Runs.Any(RunStalls.HasHalt) ? null : "no halt";
         return DenyDivergence(scope, gravest) ?? (outcomes.IsSpared(sample, [rule]) ? rule.Absence : null);
     }
 
     private string? DenyDivergence(FindingScope scope, Fact gravest)
     {
-        if (gravest.Finding?.Rule.Tally != Tally.DivergedRuns || Outcomes.FindArm(result, scope) is not { } arm)
+        if (gravest.Finding?.Rule.Tally != CountedRate.DivergedRuns || Outcomes.FindArm(result, scope) is not { } arm)
             return null;
-        return Tally.DivergedRuns.MayHideEvents(arm) ? "it is unknown whether nodes diverge" : "no node diverged";
+        return CountedRate.DivergedRuns.MayHideEvents(arm) ? "it is unknown whether nodes diverge" : "no node diverged";
     }
 
     private string[] DenyStalls(bool hasToldStall)

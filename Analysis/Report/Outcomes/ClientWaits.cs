@@ -37,11 +37,11 @@ internal sealed class ClientWaits(ScenarioResult result)
     public string TailName => HasLongest ? "time to seal" : Tail!.Called;
 
     /// <summary>The longest wait of the worst run.</summary>
-    public Figure? ReadTail(ScopedRuns sample)
+    public FormattedValue? ReadTail(ScopedRuns sample)
     {
         if (!HasLongest || kind is null) return ReadQuantile(sample);
-        Figure[] each = [.. sample.Runs.Select(RunDelays.ReadLongest).OfType<Figure>()];
-        return each is [] || sample.Runs.Any(HasStopped) ? null : Figure.Largest(each);
+        FormattedValue[] each = [.. sample.Runs.Select(RunDelays.ReadLongest).OfType<FormattedValue>()];
+        return each is [] || sample.Runs.Any(HasStopped) ? null : FormattedValue.Largest(each);
     }
 
     /// <summary>What kept some clients waiting while no stage stalled; null unless it covers half of the longest wait.
@@ -55,20 +55,20 @@ internal sealed class ClientWaits(ScenarioResult result)
     }
 
     /// <summary>The most transactions of a run that took over 30 s to seal; null if that was not measured.</summary>
-    public static Figure? ReadSlow(ScopedRuns sample) =>
+    public static FormattedValue? ReadSlow(ScopedRuns sample) =>
         sample.Runs.Select(run => run.Find(TransactionHarm.Slow.Name)).MaxBy(count => count?.Value) is { } most
-            ? new Figure(most.Value, Notation.Count, most.Bound)
+            ? new FormattedValue(most.Value, Notation.Count, most.Bound)
             : null;
 
     /// <summary>The p99 in the worst period, so that healthy time does not dilute it.</summary>
-    private Figure? ReadQuantile(ScopedRuns sample)
+    private FormattedValue? ReadQuantile(ScopedRuns sample)
     {
         if (Tail is not { Name: var latency } || sample.Runs.Any(HasStopped)) return null;
         string[] metrics = [latency, .. RunPeriods.Parts.Select(period => PeriodMetrics.In(latency, period).Name)];
         if (sample.Runs.Any(run => metrics.Any(name => EndlessQuantiles.InRun(run, name) is not null))) return null;
-        Bounded?[] each = [.. sample.Runs.Select(run =>
+        CensoredValue?[] each = [.. sample.Runs.Select(run =>
             metrics.Select(name => CensoredValues.Find(run, name)).MaxBy(wait => wait?.Value))];
-        return each.Contains(null) ? null : Figure.Largest(each.Select(wait => RunDelays.ToFigure(wait!.Value)));
+        return each.Contains(null) ? null : FormattedValue.Largest(each.Select(wait => RunDelays.ToFigure(wait!.Value)));
     }
 
     /// <summary>The medians before the first disturbance and after the last; null unless they clearly differ.

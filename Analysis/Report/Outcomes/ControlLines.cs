@@ -24,7 +24,7 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
     /// <summary>Only the first mention names the mishaps.</summary>
     private string Without => hasNamedMishaps ? "without" : $"without {NameMishaps()}";
 
-    public IEnumerable<Prose?> Write()
+    public IEnumerable<RichText?> Write()
     {
         // A long stall that both have must not hide a shorter one that only the set has.
         Fact[] effects = ListHarms(areShared: false), shared = ListHarms(areShared: true);
@@ -82,13 +82,13 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
         && FindCounterpart(measure, all)?.Likeness != measure.Likeness;
 
     /// <param name="other">The control's counterpart; null for none.</param>
-    private Prose Tell(Fact fact, Fact? other)
+    private RichText Tell(Fact fact, Fact? other)
     {
-        Prose? value = other switch
+        RichText? value = other switch
         {
             // A fatal harm of the control may have hidden another.
             null => fact.IsFatal && !hasNamedMishaps && !ControlHarms.Any(harm => harm.IsFatal) ? "none" : null,
-            { Count: { } count } when HaveOneSize(fact, other) => Prose.Say($"{count.Runs} of {count.OfRuns}"),
+            { Count: { } count } when HaveOneSize(fact, other) => RichText.Say($"{count.Runs} of {count.OfRuns}"),
             { Size: { } size } => size.Alone().Words,
             _ => null,
         };
@@ -97,29 +97,29 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
         // The fact may have its own parenthesis.
         string own = fact.Sequel is [' ', '(', .. var aside, ')'] ? $"{aside}; " : "";
         if (own is not "") fact = fact with { Sequel = "" };
-        return Capitalized(lines.Tell([fact], Prose.Say($" ({own}{value} {Without})"))) + ".";
+        return Capitalized(lines.Tell([fact], RichText.Say($" ({own}{value} {Without})"))) + ".";
     }
 
-    private Prose TellNoEffect()
+    private RichText TellNoEffect()
     {
-        Prose verdict = $"No clear harm came from {NameMishaps()}";
+        RichText verdict = $"No clear harm came from {NameMishaps()}";
         MetricDefinition? latency = new ClientWaits(outcomes.Result).Median;
         return (ClientWaits.ReadUsual(set, latency), ClientWaits.ReadUsual(control, latency)) is ({ } own, { } other)
-            ? verdict + Prose.Say($": {latency!.Called} was {own.Median} ({other.Median} without).")
+            ? verdict + RichText.Say($": {latency!.Called} was {own.Median} ({other.Median} without).")
             : verdict + ".";
     }
 
     /// <summary>Only a fatal harm keeps its details, as the others are not what was asked about.</summary>
-    private Prose? TellShared(Fact[] shared)
+    private RichText? TellShared(Fact[] shared)
     {
         if (shared is []) return null;
-        IEnumerable<Prose> clauses =
+        IEnumerable<RichText> clauses =
             from fact in shared
             let other = FindCounterpart(fact, ControlHarms)!
             let runs = fact.Count!.Share < 1 && fact.Runs == other.Runs ? fact.Runs : ""
             let brief = fact with { Cause = "", Runs = runs, Sequel = fact.Sequel is [' ', ..] ? "" : fact.Sequel }
             select lines.Tell([fact.IsFatal ? fact : brief, other]);
-        return $"{(hasNamedMishaps ? "Either way" : $"With or {Without}")}, {Prose.Join("; ", clauses)}.";
+        return $"{(hasNamedMishaps ? "Either way" : $"With or {Without}")}, {RichText.Join("; ", clauses)}.";
     }
 
     private string NameMishaps()

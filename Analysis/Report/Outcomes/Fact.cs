@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>One thing that happened in the runs of one set and condition.</summary>
 /// <param name="Topic">What it is about, as a clause without values, such as <c>the chain stalled</c>.</param>
 /// <param name="Say">Words some alike facts as one clause, which holds for each of them.</param>
-internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], Prose> Say)
+internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichText> Say)
 {
     /// <summary>Null for a measure or an achievement, which is no harm.</summary>
     public OutcomeRank? Rank { get; init; }
@@ -19,7 +19,7 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], Prose
     public string Most { get; init; } = " most";
 
     /// <summary>Null if it has none.</summary>
-    public Figure? Size { get; init; }
+    public FormattedValue? Size { get; init; }
 
     /// <summary>Tells apart the facts of a topic whose sizes clearly differ. The largest have 0.</summary>
     public int Grade { get; init; }
@@ -37,7 +37,7 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], Prose
     public string Sequel { get; init; } = "";
 
     /// <summary>Its finding; null for none.</summary>
-    public Diagnostic? Finding { get; init; }
+    public FindingGroup? Finding { get; init; }
 
     /// <summary>The metric that would judge it under <c>decides</c>; null for none.</summary>
     public string? Metric { get; init; }
@@ -81,17 +81,17 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], Prose
         .SelectMany((alike, grade) => alike.Select(fact => fact with { Grade = grade }));
 
     /// <summary>The size of the worst run among alike facts.</summary>
-    public static Prose Largest(Fact[] alike) => Figure.Largest(alike.Select(fact => fact.Size!)).Plainly;
+    public static RichText Largest(Fact[] alike) => FormattedValue.Largest(alike.Select(fact => fact.Size!)).Plainly;
 
     /// <summary>The size of the worst run, for a clause that says so itself. It has "up to" only if sets differ.
     /// </summary>
-    public static Prose Peak(Fact[] alike) => Figure.Largest(alike.Select(fact => fact.Size!.Alone())).Plainly;
+    public static RichText Peak(Fact[] alike) => FormattedValue.Largest(alike.Select(fact => fact.Size!.Alone())).Plainly;
 
     /// <summary>The typical size of alike facts: one value, or the ends of their narrow range.</summary>
-    public static Prose Typical(Fact[] alike)
+    public static RichText Typical(Fact[] alike)
     {
-        Figure low = alike.MinBy(fact => fact.Size!.Value)!.Size!, high = alike.MaxBy(fact => fact.Size!.Value)!.Size!;
-        if (low.Words.Equals(high.Words) || low.Bound is not Statistics.Bound.None) return low.Words;
+        FormattedValue low = alike.MinBy(fact => fact.Size!.Value)!.Size!, high = alike.MaxBy(fact => fact.Size!.Value)!.Size!;
+        if (low.Words.Equals(high.Words) || low.Bound is not Statistics.CensoringKind.None) return low.Words;
         return (low.Notation.Unit == high.Notation.Unit ? low.Number : low.Words) + " to " + high.Words;
     }
 }

@@ -28,15 +28,15 @@ internal static class FateFacts
         orderby same.Key descending
         let groups = same.ToDictionary(own => own.sample.Scope, own => own.nodes)
         from fact in Fact.Graded(same.Select(own => Describe(own.sample, groups)), Factor)
-        select fact with { Size = groups[fact.Scope].LongestCatchUp is { } seconds ? Figure.Duration(seconds) : null };
+        select fact with { Size = groups[fact.Scope].LongestCatchUp is { } seconds ? FormattedValue.Duration(seconds) : null };
 
     /// <summary>The longest time to catch up in a set's runs; null if none measured one.</summary>
-    public static Figure? ReadCatchUp(ScopedRuns sample)
+    public static FormattedValue? ReadCatchUp(ScopedRuns sample)
     {
-        Figure[] each = [.. sample.Runs.Where(run => run.ForkedSince is null)
+        FormattedValue[] each = [.. sample.Runs.Where(run => run.ForkedSince is null)
             .Select(run => run.Find(FateObserver.CatchUpTime.Name)).Where(time => time is not null)
-            .Select(time => Figure.Duration(time!.Value))];
-        return each is [] ? null : Figure.Largest(each);
+            .Select(time => FormattedValue.Duration(time!.Value))];
+        return each is [] ? null : FormattedValue.Largest(each);
     }
 
     /// <summary>The findings name stuck nodes, and count those that diverged after random events. That a fault outlasts
@@ -64,7 +64,7 @@ internal static class FateFacts
 
             // Shorter times do not differ in any way that matters.
             Size = own.LongestCatchUp is { } seconds
-                ? Figure.Duration(Math.Max(seconds, Stall.ShortestTold.TotalSeconds / Factor))
+                ? FormattedValue.Duration(Math.Max(seconds, Stall.ShortestTold.TotalSeconds / Factor))
                 : null,
             Runs = own.Runs == sample.Runs.Count ? "" : Invariant($" in {own.Runs} of {sample.Runs.Count} runs"),
             Metric = hasCaughtUp && own.LongestCatchUp is not null ? FateObserver.CatchUpTime.Name : null,

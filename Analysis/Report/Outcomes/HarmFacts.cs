@@ -3,7 +3,7 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.MetricFormatter;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
@@ -36,25 +36,25 @@ internal sealed class HarmFacts(Outcomes outcomes)
         where runs is not [] && !result.AsksVerdict && !outcomes.Told.Any(finding =>
             finding.Rule.Symptom is SymptomKind.UnsealedTransactions
             && finding.Occurrences.Any(found => result.AsSampled(found.Scope) == sample.Scope))
-        let counts = runs.Select(run => new Figure(run.Health!.LongestWaits!.Value.Overdue, Notation.Count))
+        let counts = runs.Select(run => new FormattedValue(run.Health!.LongestWaits!.Value.Overdue, Notation.Count))
         let count = new RunCount(runs.Length, sample.Runs.Count, null)
         select new Fact(sample.Scope, "transactions stayed unsealed",
             alike => Say($"{Fact.Largest(alike)} transactions stayed unsealed"))
         {
             Rank = OutcomeRank.Losses,
-            Size = Figure.Largest(counts),
+            Size = FormattedValue.Largest(counts),
             Count = count,
             Runs = NameRuns(count, countsAll: false),
             Metric = TransactionHarm.Slow.Name,
         },
         LossFactor);
 
-    private IEnumerable<Fact> ListFacts(Diagnostic finding) => Fact.Graded(
+    private IEnumerable<Fact> ListFacts(FindingGroup finding) => Fact.Graded(
         finding.Occurrences.GroupBy(found => result.AsSampled(found.Scope))
             .Select(own => Describe(finding, own.Key, [.. own])),
         FactorOf(finding.Rule.Rank));
 
-    private Fact Describe(Diagnostic finding, FindingScope scope, Occurrence[] own)
+    private Fact Describe(FindingGroup finding, FindingScope scope, Occurrence[] own)
     {
         FindingRule rule = finding.Rule;
         RunCount count = ProblemRows.Counts(result, own)[scope];
@@ -75,15 +75,15 @@ internal sealed class HarmFacts(Outcomes outcomes)
             Sequel = (hasDetail ? $" ({own[0].Detail})" : "") + rule.Ending?.Invoke(own),
             Metric = result.Divergence is null ? null : rule.Tally?.Metric,
         };
-        return rule.Tally == Tally.DivergedRuns ? WithDivergedNodes(fact) : fact;
+        return rule.Tally == CountedRate.DivergedRuns ? WithDivergedNodes(fact) : fact;
 
         string MarkIfLate(string what) => InLowerCase(finding.IsLate ? LateFindings.Label(what) : what);
 
-        Prose SayAlike(Fact[] alike)
+        RichText SayAlike(Fact[] alike)
         {
             Occurrence[] all = [.. finding.Occurrences
                 .Where(found => alike.Any(other => other.Scope == result.AsSampled(found.Scope)))];
-            Prose what = ProblemLabels.Describe(finding, all).WithOpening(MarkIfLate);
+            RichText what = ProblemLabels.Describe(finding, all).WithOpening(MarkIfLate);
             return ProblemLabels.IsOfOneRun(result) ? what + ProblemLabels.Onset(rule, all) : what;
         }
     }
@@ -92,8 +92,8 @@ internal sealed class HarmFacts(Outcomes outcomes)
     private Fact WithDivergedNodes(Fact fact)
     {
         if (Outcomes.FindArm(result, fact.Scope) is not { RunsWithDivergence.Events: > 0 } arm) return fact;
-        RoleDivergence role = DivergenceFigures.Leading(result.Divergence!, arm);
-        Figure nodes = DivergenceFigures.PerUpgrade(arm, role);
+        RoleDivergence role = DivergenceValues.Leading(result.Divergence!, arm);
+        FormattedValue nodes = DivergenceValues.PerUpgrade(arm, role);
         string mean = arm.Runs > 1 ? " on average" : "";
 
         // Where nodes keep diverging or rejoining, the counts depend on how long they were observed.
@@ -105,11 +105,11 @@ internal sealed class HarmFacts(Outcomes outcomes)
 
     /// <summary>Null unless some rejoins diverged, and the runs' count does not already say how many. A study that has
     /// the risk per exposed start gives that instead, as it does not depend on the window.</summary>
-    public static Tally? FindRejoins(ScenarioResult result, DivergenceArm arm)
+    public static CountedRate? FindRejoins(ScenarioResult result, DivergenceArm arm)
     {
-        Tally rejoins = Tally.Of(RateMetrics.Rejoin.Metric.Name)!;
+        CountedRate rejoins = CountedRate.Of(RateMetrics.Rejoin.Metric.Name)!;
         if (rejoins.In(arm) is not { Events: > 0 } count || count.Total <= arm.Runs) return null;
-        return ShownMetrics.OfUpgrade(result).Contains(rejoins.Metric) ? rejoins : null;
+        return ReportedMetrics.OfUpgrade(result).Contains(rejoins.Metric) ? rejoins : null;
     }
 
     /// <summary>A stall that is told of one set seems to be that set's own. So the stage of a set's longest stall is

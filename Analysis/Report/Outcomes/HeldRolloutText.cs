@@ -11,10 +11,10 @@ internal static class HeldRolloutText
         OtherOutcomes.InRuns(result, run => run.HeldRollouts is not []);
 
     /// <summary>How far the rollout of each image got.</summary>
-    public static Prose Clause(Occurrence[] some) => Joined(
+    public static RichText Clause(Occurrence[] some) => Joined(
         from rollout in HeldIn(some)
         group rollout.Restarted by (rollout.Image, rollout.Planned) into same
-        select Prose.Say($"the rollout of {same.Key.Image} stopped at {Notation.Count.Range(same.Min(), same.Max())}")
+        select RichText.Say($"the rollout of {same.Key.Image} stopped at {Notation.Count.Range(same.Min(), same.Max())}")
             + $" of {Count(same.Key.Planned, "node")}", "and");
 
     public static string Reason(Occurrence[] some) => HeldIn(some).All(rollout => rollout.IsOver)

@@ -1,7 +1,7 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
@@ -55,7 +55,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
 
     /// <summary>If no run returned, the time only says how soon the runs ended, and so sets no two apart.</summary>
     private Fact MarkIfUnfinished(Fact recovery) => result.Samples.First(sample => sample.Scope == recovery.Scope).Runs
-        .All(run => run.Find(Recovery.Time.Name) is { Bound: Statistics.Bound.AtLeast })
+        .All(run => run.Find(Recovery.Time.Name) is { Bound: Statistics.CensoringKind.AtLeast })
             ? recovery with { Grade = 0, Say = _ => "the return to schedule outlasted the run" }
             : recovery with { Grade = recovery.Grade + 1 };
 
@@ -116,11 +116,11 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         HarmFindings.SizeFactor, slack: waits.HasLongest ? OneTimeout : 0)];
 
     /// <summary>A tail that is close to a short median is healthy, and must not sound like a harm.</summary>
-    private bool IsUsual(ScopedRuns sample, Figure tail) =>
-        tail.Bound is Statistics.Bound.None && tail.Value < TransactionTimes.Horizon.TotalSeconds
+    private bool IsUsual(ScopedRuns sample, FormattedValue tail) =>
+        tail.Bound is Statistics.CensoringKind.None && tail.Value < TransactionTimes.Horizon.TotalSeconds
         && tail.Value < RunDelays.UsualTail * ClientWaits.ReadUsual(sample, waits.Median)?.Median.Value;
 
-    private string NameMetric(Figure tail) => waits.HasLongest && tail.Value > TransactionTimes.Horizon.TotalSeconds
+    private string NameMetric(FormattedValue tail) => waits.HasLongest && tail.Value > TransactionTimes.Horizon.TotalSeconds
         ? TransactionHarm.Slow.Name
         : waits.Tail!.Name;
 
@@ -171,10 +171,10 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
 
     /// <summary>The median of a metric per 1000 views, as a share. Compression makes restarts more frequent, and a
     /// halt leaves only the time before.</summary>
-    public static Figure? ReadShareOfViews(ScopedRuns sample, string metric) =>
+    public static FormattedValue? ReadShareOfViews(ScopedRuns sample, string metric) =>
         !sample.Runs.Any(run => run.Clock is not null || ClientWaits.HasStopped(run))
         && TypicalTime.Read(sample, metric) is { Median: var perThousand }
-            ? new Figure(perThousand.Value / 1000, Notation.WholePercent, perThousand.Bound)
+            ? new FormattedValue(perThousand.Value / 1000, Notation.WholePercent, perThousand.Bound)
             : null;
 
     private IEnumerable<Fact> ListSwitchovers()
@@ -188,7 +188,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             // The finding on the schedule has the size of a larger error.
             bool isTold = Math.Abs(error) > OnTime && !harms.Any(harm =>
                 harm.Scope == sample.Scope && harm.Finding?.Rule.Symptom is Comparison.SymptomKind.OffSchedule);
-            string offset = $"{Figure.Duration(Math.Abs(error))} {(error > 0 ? "late" : "early")}";
+            string offset = $"{FormattedValue.Duration(Math.Abs(error))} {(error > 0 ? "late" : "early")}";
             if (counts is [])
             {
                 if (isTold) yield return new Fact(sample.Scope, MissedEnd, _ => MissedEnd) { Sequel = $" ({offset})" };

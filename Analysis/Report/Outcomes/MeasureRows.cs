@@ -99,7 +99,7 @@ internal sealed class MeasureRows(ScenarioResult result)
         (from sample in result.Samples
          let worst = sample.Runs.Where(HasFates).MaxBy(count)
          where worst is not null && count(worst) > 0
-         let size = new Figure(count(worst)!.Value, Notation.Count, worst.Clock is null ? Bound.None : Bound.AtLeast)
+         let size = new FormattedValue(count(worst)!.Value, Notation.Count, worst.Clock is null ? CensoringKind.None : CensoringKind.AtLeast)
          select (sample.Scope, OutcomeCell.Of(size, worst.Key, opens))).ToDictionary(),
         scope => HoldsInAll(scope, run => HasFates(run) && run.Clock is null && count(run) is not null) ? "0"
             : OutcomeRows.Unknown);
@@ -133,10 +133,10 @@ internal sealed class MeasureRows(ScenarioResult result)
         yield return MakeRow("Recovery from the burst", plan.BurstRecoveries);
     }
 
-    private static Figure? ReadLag(ScopedRuns sample) =>
+    private static FormattedValue? ReadLag(ScopedRuns sample) =>
         sample.Runs.Select(run => run.Clock is null ? run.Find(PipelineMetrics.SealingLagMax.Name) : null)
             .MaxBy(lag => lag?.Value) is { } worst
-            ? new Figure(worst.Value, Notation.Count, worst.Bound)
+            ? new FormattedValue(worst.Value, Notation.Count, worst.Bound)
             : null;
 
     private OutcomeRow MakeRow(MetricDefinition latency) =>
@@ -145,7 +145,7 @@ internal sealed class MeasureRows(ScenarioResult result)
     private OutcomeRow MakeRow(string label, IEnumerable<TypicalTime> times) =>
         MakeRow(label, sample => times.FirstOrDefault(time => time.Sample == sample)?.Median);
 
-    private OutcomeRow MakeRow(string label, Func<ScopedRuns, Figure?> read) => new(label,
+    private OutcomeRow MakeRow(string label, Func<ScopedRuns, FormattedValue?> read) => new(label,
         (from sample in result.Samples
          let size = read(sample)
          where size is not null

@@ -34,7 +34,7 @@ internal static class OtherOutcomes
         Rank = OutcomeRank.Losses,
         Mention = Mention.IfGravest,
         Size = new OutcomeSize("scripts in the worst run"),
-        Clause = some => LossText.SayScripts(Figure.Largest(some.Select(one => one.Size!)))
+        Clause = some => LossText.SayScripts(FormattedValue.Largest(some.Select(one => one.Size!)))
             + (some.Sum(one => one.Evidence.Runs) > 1 ? " per run failed" : " failed"),
         Reason = _ => LossText.WhyScriptsFailed,
         Absence = "no script failed",
@@ -60,5 +60,5 @@ internal static class OtherOutcomes
 
     private static IEnumerable<Occurrence> DetectFailedScripts(ScenarioResult result) =>
         InRuns(result, LossText.HasFailedScripts)
-            .Select(one => one with { Size = Figure.Largest(one.Runs.Select(LossText.CountFailedScripts)) });
+            .Select(one => one with { Size = FormattedValue.Largest(one.Runs.Select(LossText.CountFailedScripts)) });
 }

@@ -12,11 +12,11 @@ internal sealed record OutcomeCell(KeyCell Cell, double Gravity, bool IsLowerBou
 {
     /// <param name="run">The run that has this size; null for a typical value.</param>
     /// <param name="opens">Its <see cref="KeyCell.Event"/>.</param>
-    public static OutcomeCell Of(Figure size, RunKey? run = null, string? opens = null, string remark = "")
+    public static OutcomeCell Of(FormattedValue size, RunKey? run = null, string? opens = null, string remark = "")
     {
         if (size.Never is not null) return new(new KeyCell("never"), double.MaxValue, IsLowerBound: false);
         KeyCell cell = new(size.Narrow + remark) { Run = run, Event = opens };
-        return new(cell, size.Value, size.Bound is Bound.AtLeast);
+        return new(cell, size.Value, size.Bound is CensoringKind.AtLeast);
     }
 }
 
@@ -48,22 +48,22 @@ internal sealed class OutcomeRows(Outcomes outcomes)
 
     /// <summary>A count of the runs with a stall of a minute would set apart sets that stall for 59 and 61 s. The
     /// rows of the stages have each set's length instead.</summary>
-    public static bool HasRow(Diagnostic outcome) => outcome is { CountsRuns: true, Rule.Rank: not OutcomeRank.Stall };
+    public static bool HasRow(FindingGroup outcome) => outcome is { CountsRuns: true, Rule.Rank: not OutcomeRank.Stall };
 
-    private IEnumerable<OutcomeRow> OfOutcome(Diagnostic outcome)
+    private IEnumerable<OutcomeRow> OfOutcome(FindingGroup outcome)
     {
         IEnumerable<OutcomeRow> counts = ProblemRows.Of(result, outcome).Select(row =>
             new OutcomeRow(row.Label, row.Counts.ToDictionary(one => one.Key, one => CellOf(row, one.Value)),
                 scope => CanShow(outcome, scope) ? Invariant($"0 of {Judged(outcome, scope)}") : Unknown)
             { IsPart = row.IsPart });
 
-        if (outcome.Rule.Tally == Tally.DivergedRuns && !outcome.IsLate) counts = counts.Concat(ListRejoins());
+        if (outcome.Rule.Tally == CountedRate.DivergedRuns && !outcome.IsLate) counts = counts.Concat(ListRejoins());
 
         // The fixed rows count the refused and the lost transactions.
         if (outcome.Rule.Size is not { } size || outcome.Code is LossFindings.Code) return counts;
         var sizes = outcome.Occurrences.Where(found => size.Read(found) is not null)
             .GroupBy(found => result.AsSampled(found.Scope), found => size.Read(found)!)
-            .ToDictionary(own => own.Key, own => OutcomeCell.Of(Figure.Largest(own)));
+            .ToDictionary(own => own.Key, own => OutcomeCell.Of(FormattedValue.Largest(own)));
         return sizes.Count == 0 ? counts : counts.Append(new(size.Row, sizes, _ => "-") { IsPart = true });
     }
 
@@ -72,8 +72,8 @@ internal sealed class OutcomeRows(Outcomes outcomes)
     {
         Dictionary<FindingScope, DivergenceArm?> arms =
             result.Samples.ToDictionary(sample => sample.Scope, sample => Outcomes.FindArm(result, sample.Scope));
-        Tally? rejoins = arms.Values.OfType<DivergenceArm>().Select(arm => HarmFacts.FindRejoins(result, arm))
-            .OfType<Tally>().FirstOrDefault();
+        CountedRate? rejoins = arms.Values.OfType<DivergenceArm>().Select(arm => HarmFacts.FindRejoins(result, arm))
+            .OfType<CountedRate>().FirstOrDefault();
         if (rejoins is null || result.AsksVerdict) yield break;
         Dictionary<FindingScope, OutcomeCell> cells = (
             from pair in arms
@@ -98,10 +98,10 @@ internal sealed class OutcomeRows(Outcomes outcomes)
         result.SamplesOf(scope.Set!).FirstOrDefault(sample => sample.Scope == scope)?.Runs ?? [];
 
     /// <summary>A run that violated an invariant has no other result.</summary>
-    private bool CanShow(Diagnostic outcome, FindingScope scope) =>
+    private bool CanShow(FindingGroup outcome, FindingScope scope) =>
         Judged(outcome, scope) > 0 && RunsOf(scope).All(outcome.Rule.CanShow);
 
-    private int Judged(Diagnostic outcome, FindingScope scope) =>
+    private int Judged(FindingGroup outcome, FindingScope scope) =>
         outcome is { Severity: FindingSeverity.Error } or { Rule.Rank: OutcomeRank.Halt }
             ? Totals[scope].Append(RunsOf(scope).Count).Max()
             : RunsOf(scope).Count;

@@ -142,7 +142,7 @@ internal sealed class OutcomeTable(Outcomes outcomes)
             yield return "The exit code ignores the cached runs that this command did not select.";
     }
 
-    private static IEnumerable<string> Remarks(Diagnostic finding) =>
+    private static IEnumerable<string> Remarks(FindingGroup finding) =>
         finding.IsLate ? ["No rate counts what happened after the counted period."] : finding.Rule.Remarks(finding);
 
     /// <summary>Says that the sets and conditions without a column had no outcome; null if there are none.</summary>

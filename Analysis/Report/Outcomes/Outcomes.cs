@@ -9,10 +9,10 @@ namespace FlowSim.Analysis.Report;
 internal sealed class Outcomes
 {
     /// <param name="result">The result, with the labels of its arms.</param>
-    public Outcomes(ScenarioResult result, IEnumerable<Diagnostic> findings)
+    public Outcomes(ScenarioResult result, IEnumerable<FindingGroup> findings)
     {
-        IEnumerable<Diagnostic> all = findings.Concat(FindingCatalogue.Detect(OtherOutcomes.All, result, false));
-        (Result, Diagnostic[] scoped) = ProblemScopes.Of(result, all);
+        IEnumerable<FindingGroup> all = findings.Concat(FindingCatalogue.Detect(OtherOutcomes.All, result, false));
+        (Result, FindingGroup[] scoped) = ProblemScopes.Of(result, all);
         All = Sort(scoped);
     }
 
@@ -27,8 +27,8 @@ internal sealed class Outcomes
             Divergence = set.Divergence is not { } rates ? null
                 : rates with { Arms = [.. rates.Arms, .. other.Divergence?.Arms ?? []] },
         };
-        ILookup<bool, Diagnostic> isCounted = own.All.ToLookup(finding => finding.CountsRuns);
-        IEnumerable<Diagnostic> counted = isCounted[true].Concat(control.All.Where(finding => finding.CountsRuns))
+        ILookup<bool, FindingGroup> isCounted = own.All.ToLookup(finding => finding.CountsRuns);
+        IEnumerable<FindingGroup> counted = isCounted[true].Concat(control.All.Where(finding => finding.CountsRuns))
             .GroupBy(finding => (finding.Rule.Label, finding.IsLate))
             .Select(same => same.First() with { Occurrences = [.. same.SelectMany(finding => finding.Occurrences)] });
         All = Sort([.. isCounted[false], .. counted]);
@@ -46,10 +46,10 @@ internal sealed class Outcomes
     private IEnumerable<string> Swept => Result.Levels.Select(level => level.Set).Intersect(Result.Sets);
 
     /// <summary>Errors, then outcomes from the gravest, and then the other findings.</summary>
-    public IReadOnlyList<Diagnostic> All { get; }
+    public IReadOnlyList<FindingGroup> All { get; }
 
     /// <summary>The outcomes that no other one explains, each with only those occurrences.</summary>
-    public IReadOnlyList<Diagnostic> Told => field ??=
+    public IReadOnlyList<FindingGroup> Told => field ??=
     [
         .. from outcome in All
            where outcome is { CountsRuns: true, Rule.Rank: not null }
@@ -106,7 +106,7 @@ internal sealed class Outcomes
         (rule.IsAtStake is { } isAtStake && Result.Samples.Any(sample => sample.Runs.Any(isAtStake)))
         || (rule.Code is "fork" && Result.HasByzantineNodes);
 
-    private static Diagnostic[] Sort(Diagnostic[] findings) => [.. ProblemRows.InOrder(findings).OrderBy(one =>
+    private static FindingGroup[] Sort(FindingGroup[] findings) => [.. ProblemRows.InOrder(findings).OrderBy(one =>
         (one.Severity is not FindingSeverity.Error, one.Rule.Rank is null, one.Rule.Rank, one.Rule.Tally is null))];
 
     /// <summary>A run's story may tell a symptom that its set does not count, because other runs make up for it.

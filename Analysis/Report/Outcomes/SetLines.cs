@@ -39,17 +39,17 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
 
     /// <summary>Some alike facts as one clause.</summary>
     /// <param name="where">Their sets and conditions, after a space.</param>
-    public Prose Tell(Fact[] alike, Prose? where = null)
+    public RichText Tell(Fact[] alike, RichText? where = null)
     {
         Fact fact = alike[0];
         bool isAside = fact.Sequel is [' ', ..];
-        Prose what = fact.Say(alike);
+        RichText what = fact.Say(alike);
         HasToldStall |= fact.Rank is OutcomeRank.Stall;
         if (isOpenedForAll && fact.Rank is OutcomeRank.Stall && fact.Label == opened)
-            what = Prose.Say($"for {Fact.Largest(alike)}");
+            what = RichText.Say($"for {Fact.Largest(alike)}");
         bool isSaid = what.Text == opened && fact.Runs is not "";
         if (isSaid && fact.Runs == openedRuns) return $"it {fact.Sequel[And.Length..]}";
-        Prose counted = isSaid ? fact.Runs.TrimStart() : what + fact.Runs;
+        RichText counted = isSaid ? fact.Runs.TrimStart() : what + fact.Runs;
 
         // Without the label, a sequel needs a subject of its own.
         string sequel = isSaid ? fact.Sequel.Replace(And, "; it ") : fact.Sequel;
@@ -57,14 +57,14 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
     }
 
     /// <summary>Null if nothing differs.</summary>
-    public Prose? Write()
+    public RichText? Write()
     {
         if (comparison.Leading is not [_, ..] leading) return null;
 
         // If all sets that have it are alike, the opening says all about it.
         bool isComplete = leading.DistinctBy(fact => fact.Likeness).Count() == 1
             || leading.DistinctBy(fact => (fact.Say([fact]), fact.Runs, fact.Cause, fact.Sequel)).Count() == 1;
-        Prose opening = isComplete ? Tell(leading, Locate(leading)) : Open(leading);
+        RichText opening = isComplete ? Tell(leading, Locate(leading)) : Open(leading);
         Fact[] main = [.. comparison.Differing.GroupBy(fact => fact.Topic).SelectMany(same => same)
             .GroupBy(fact => fact.Scope).SelectMany(KeepMain)];
         ILookup<FindingScope, Fact> facts = main.Where(fact => !SeemsWorst(fact, main))
@@ -73,10 +73,10 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         List<FindingScope>[] all =
             [.. Group(facts).Where(line => facts.Contains(line[0]) || Denial(line[0]) is not null)];
         List<FindingScope>[] told = [.. all.Intersect(Choose(all, facts))];
-        List<Prose> lines = [Capitalized(opening) + ".", .. told.Select(line => WriteLine(line, facts))];
+        List<RichText> lines = [Capitalized(opening) + ".", .. told.Select(line => WriteLine(line, facts))];
         if (all.Except(told).Sum(line => line.Count) is > 0 and var others)
             lines.Add($"and {Strings.Count(others, "more case")}, under {OutcomeTable.Name}");
-        return Prose.Join($"\n{AnswerLines.Indent}", lines);
+        return RichText.Join($"\n{AnswerLines.Indent}", lines);
     }
 
     /// <summary>A line is short, and the table has the rest. But it drops no harm, unless a fatal one outweighs it.
@@ -132,7 +132,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
 
         // Any lower bound may be the largest.
         Fact[] largest = Array.FindAll(each, fact =>
-            fact.Grade == each.Min(other => other.Grade) || fact.Size?.Bound is Statistics.Bound.AtLeast);
+            fact.Grade == each.Min(other => other.Grade) || fact.Size?.Bound is Statistics.CensoringKind.AtLeast);
         bool isEverywhere = each.Length == comparison.Scopes.Length;
         isOpenedForAll = isEverywhere && leading.Length == each.Length;
         bool differOnlyInEnding = each.DistinctBy(fact => (fact.Say([fact]), fact.Runs, fact.Cause)).Count() == 1
@@ -190,12 +190,12 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         return [.. byGravity.Take(MostLines), .. ofEachHarm, .. ofFavoured];
     }
 
-    private Prose WriteLine(List<FindingScope> scopes, ILookup<FindingScope, Fact> facts)
+    private RichText WriteLine(List<FindingScope> scopes, ILookup<FindingScope, Fact> facts)
     {
         string name = places.Name(scopes) + places.MarkIfNotInFlowGo(scopes);
-        IEnumerable<Prose?> clauses = facts[scopes[0]].Select(fact =>
+        IEnumerable<RichText?> clauses = facts[scopes[0]].Select(fact =>
             Tell([.. scopes.Select(scope => facts[scope].First(other => other.Likeness == fact.Likeness))]));
-        return $"{name}: {Prose.Join("; ", clauses.Prepend(Denial(scopes[0])).OfType<Prose>())}";
+        return $"{name}: {RichText.Join("; ", clauses.Prepend(Denial(scopes[0])).OfType<RichText>())}";
     }
 
     /// <summary>Null unless other sets had a harm, and it is fatal or there is nothing to tell of this one.

@@ -15,7 +15,7 @@ internal sealed record StageStalls(ScopedRuns Sample, StalledStage Stage, bool I
 
     public RunStall Longest => Each.MaxBy(stall => stall.Length.Seconds.Value)!;
 
-    public Figure Size => Figure.Longest(Each.Select(stall => stall.Length.Seconds));
+    public FormattedValue Size => FormattedValue.Longest(Each.Select(stall => stall.Length.Seconds));
 
     public RunCount Count => new(Each.Length, Sample.Runs.Count, Longest.Run.Key);
 

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>A time in the runs of one set and condition, as their median.</summary>
 /// <param name="Metric">Its name in the data files, with its period; empty for none.</param>
-internal sealed record TypicalTime(ScopedRuns Sample, string Metric, Figure Median, Dictionary<ulong, double> BySeed)
+internal sealed record TypicalTime(ScopedRuns Sample, string Metric, FormattedValue Median, Dictionary<ulong, double> BySeed)
 {
     /// <summary>With few seeds, chance sets the ranges of closer times apart.</summary>
     private const double LeastChange = 0.1;
@@ -16,16 +16,16 @@ internal sealed record TypicalTime(ScopedRuns Sample, string Metric, Figure Medi
     private const double LeastPairedChange = 0.02;
 
     /// <summary>Null unless at least half of the runs have a value.</summary>
-    public static TypicalTime? Read(ScopedRuns sample, string metric, Func<Measurement, Bounded?>? valueOf = null)
+    public static TypicalTime? Read(ScopedRuns sample, string metric, Func<Measurement, CensoredValue?>? valueOf = null)
     {
         valueOf ??= run => CensoredValues.Find(run, metric);
-        Dictionary<ulong, Bounded> values = sample.Runs.Where(run => valueOf(run) is not null)
+        Dictionary<ulong, CensoredValue> values = sample.Runs.Where(run => valueOf(run) is not null)
             .DistinctBy(run => run.Key.Seed).ToDictionary(run => run.Key.Seed, run => valueOf(run)!.Value);
         if (2 * values.Count < sample.Runs.DistinctBy(run => run.Key.Seed).Count()) return null;
         Estimate median = EndlessQuantiles.Marked(Statistics.Median.Of([.. values.Values], "s"), sample.Runs, metric)!;
         double size = Math.Abs(median.Value);
         Notation notation = size < 9.95 ? Notation.WithDecimals(size < 5 ? 2 : 1, " s") : Notation.ForDuration(size);
-        return new(sample, metric, new Figure(median.Value, notation, median.Bound) { Never = median.Never },
+        return new(sample, metric, new FormattedValue(median.Value, notation, median.Bound) { Never = median.Never },
             values.ToDictionary(one => one.Key, one => one.Value.Value));
     }
 
@@ -46,7 +46,7 @@ internal sealed record TypicalTime(ScopedRuns Sample, string Metric, Figure Medi
     /// <summary>A fact for each time. Those that are not clearly apart share a grade, but a bound joins no exact value.
     /// </summary>
     /// <param name="say">Words the typical time of alike facts.</param>
-    public static Fact[] ToFacts(IEnumerable<TypicalTime> times, string topic, string most, Func<Prose, Prose> say) =>
+    public static Fact[] ToFacts(IEnumerable<TypicalTime> times, string topic, string most, Func<RichText, RichText> say) =>
     [
         .. Outcomes.Grouped(times.Where(time => time.Median.Never is null).OrderByDescending(time => time.Median.Value),
                 (top, time) => top.Exceeds(time) || top.Median.Bound != time.Median.Bound

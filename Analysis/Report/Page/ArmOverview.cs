@@ -13,7 +13,7 @@ internal sealed class ArmOverview(ScenarioResult result)
     {
         { Subject: AnswerSubject.Liveness } => WindowMetrics.FinalizationStall.Name,
         { RankingMetrics: [] } => Prices[0],
-        _ => ShownMetrics.MainMetric(result),
+        _ => ReportedMetrics.MainMetric(result),
     };
 
     /// <summary>The metrics that get a chart each, the main one first.</summary>
@@ -105,8 +105,8 @@ internal sealed class ArmOverview(ScenarioResult result)
             && PrintedRates.ArmOf(result, arm.Set, null)?.Of(result.Divergence!.MainRole)?.ByConstruction is not null
                 ? DivergenceRows.ByConstruction
                 : null;
-        shown = ExposureFigures.Shown(result, shown);
-        if (change is not null) change = ExposureFigures.Shown(result, change);
+        shown = ExposureValues.Shown(result, shown);
+        if (change is not null) change = ExposureValues.Shown(result, change);
         string called = result.Labelled(shown).Called;
         string levels = string.Join(", ", arm.Factors.Select(level => level.Text));
         string? versus = change is null || result.Find(shown, change.Reference)?.Estimate is not { } other ? null
@@ -123,7 +123,7 @@ internal sealed class ArmOverview(ScenarioResult result)
         {
             Set = arm.Set,
             Contrast = change,
-            Change = change?.Verdict is Claim.Identical ? "=" : ArmTable.Gap(change),
+            Change = change?.Verdict is VerdictKind.Identical ? "=" : ArmTable.Gap(change),
             Tone = ContrastText.ToneOf(change),
         };
     }

@@ -3,7 +3,7 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>The time to seal by stage: a chart for each condition.</summary>
-internal sealed record Budget(IReadOnlyList<StageChart> Charts) : Panel
+internal sealed record Budget(IReadOnlyList<StageChart> Charts) : Chart
 {
     /// <summary>Adds the budget: beside the first chart if the question is latency, and otherwise in a tab.</summary>
     /// <param name="subject">The set to compare with the baseline; null for the conclusion's.</param>

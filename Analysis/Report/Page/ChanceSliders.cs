@@ -11,14 +11,14 @@ namespace FlowSim.Analysis.Report.Page;
 /// <param name="Contests">The groups of arms among which the report names a leader.</param>
 /// <param name="BreakEvens">The break-even values at the configured probabilities, as sentences.</param>
 internal sealed record ChanceSliders(IReadOnlyList<ConditionChance> Chances, IReadOnlyList<WeightedArm> Arms,
-    IReadOnlyList<Contest> Contests, IReadOnlyList<string> BreakEvens) : Panel
+    IReadOnlyList<DowntimeRanking> Contests, IReadOnlyList<string> BreakEvens) : Chart
 {
     /// <summary>Builds the sliders; null without condition probabilities.</summary>
     public static ChanceSliders? Of(ScenarioResult study)
     {
         ScenarioResult result = new ArmLabels(study, marks: true).Labelled();
         return result.Downtime is not { } terms ? null : new(terms.Chances,
-            [.. terms.Arms.Select(arm => new WeightedArm(arm.Set, arm.MeanSeconds, arm.Censoring is not Bound.None,
+            [.. terms.Arms.Select(arm => new WeightedArm(arm.Set, arm.MeanSeconds, arm.Censoring is not CensoringKind.None,
                 SymptomLabel.Of(result.AvoidableSymptomsOf(arm.Set))))],
             terms.Contests, [.. new DowntimeText(result).BreakEvens().Select(one => one.Text)]);
     }

@@ -32,7 +32,7 @@ internal static class ChangeChart
         bool leads = LatencySubject.IsOf(result) && result.Samples.Any(sample => sample.Scope.Condition is null
             && sample.Runs.Any(run => run.Change is not null || (run.IsDisturbed && ShortRuns.Matter(result))));
         // Whoever names a period of undisturbed runs asks about their switchovers.
-        if (!leads && PeriodClaims.OfWholeRun(result) is []) return overview with { More = [.. overview.More, chart] };
+        if (!leads && PeriodTopic.OfWholeRun(result) is []) return overview with { More = [.. overview.More, chart] };
         return overview with
         {
             Charts = [chart, .. overview.Charts.Take(1)],
@@ -60,19 +60,19 @@ internal static class ChangeChart
         string NameOf(ScopedRuns set) => Series.LabelOf(result, set.Scope.Set!);
     }
 
-    private static IEnumerable<LatencyCourse> Courses(ScenarioResult result, ScopedRuns[] sets, string? only)
+    private static IEnumerable<LatencyTimeline> Courses(ScenarioResult result, ScopedRuns[] sets, string? only)
     {
         bool hasWaits = sets.SelectMany(set => set.Runs)
             .All(run => run.Periods?.Curves is not null && !run.Lacks(NotStored.UnfinishedWaits));
-        if (only is not null) return hasWaits ? [LatencyCourse.Of(only)] : [];
-        IEnumerable<LatencyCourse> courses = hasWaits
-            ? LatencySubject.Latencies(result).Select(LatencyCourse.Of)
-            : Enum.GetValues<ChangeMeasure>().Select(LatencyCourse.Of);
+        if (only is not null) return hasWaits ? [LatencyTimeline.Of(only)] : [];
+        IEnumerable<LatencyTimeline> courses = hasWaits
+            ? LatencySubject.Latencies(result).Select(LatencyTimeline.Of)
+            : Enum.GetValues<ChangeMeasure>().Select(LatencyTimeline.Of);
         return courses.DistinctBy(one => one.Axis);
     }
 
     private static IEnumerable<TimeChart> Panes(
-        ScenarioResult result, string condition, LatencyCourse course, ScopedRuns[] sets)
+        ScenarioResult result, string condition, LatencyTimeline course, ScopedRuns[] sets)
     {
         List<TimeLine> waits = [], unfinished = [];
         List<Callout> dropouts = [];

@@ -104,13 +104,13 @@ internal sealed record Mark(int Series, double Value, string Story)
         {
             Low = HasInterval(estimate) ? estimate.Low * scale : null,
             High = HasInterval(estimate) ? estimate.High * scale : null,
-            IsCensored = estimate.Censoring is not Bound.None,
-            Sign = Bounded.Sign(estimate.Censoring).Trim(),
+            IsCensored = estimate.Censoring is not CensoringKind.None,
+            Sign = CensoredValue.Sign(estimate.Censoring).Trim(),
         };
 
     /// <summary>Whether to draw a CI. A censored estimate gets one only if both ends are finite.</summary>
     private static bool HasInterval(IntervalEstimate estimate) =>
-        estimate is { Censoring: Bound.None } or { Low: not null, High: not null };
+        estimate is { Censoring: CensoringKind.None } or { Low: not null, High: not null };
 }
 
 /// <summary>Estimates with their confidence intervals against the levels of a factor, a line for each series.</summary>
@@ -119,7 +119,7 @@ internal sealed record Mark(int Series, double Value, string Story)
 /// <param name="Series">One entry per line.</param>
 /// <param name="Facets">The subplots, which share the vertical axis. Their rows are the levels.</param>
 internal sealed record Curves(
-    string Name, string Title, string Factor, IReadOnlyList<Series> Series, IReadOnlyList<Facet> Facets) : Panel
+    string Name, string Title, string Factor, IReadOnlyList<Series> Series, IReadOnlyList<Facet> Facets) : Chart
 {
     /// <summary>The levels whose texts label the rows.</summary>
     internal IReadOnlyList<FactorLevel> Levels { get; init; } = [];
@@ -144,7 +144,7 @@ internal sealed record AxisStop(string Label, double Place, bool IsNumber);
 /// <summary>Cumulative distributions of the finality latency.</summary>
 /// <param name="Shares">The cumulative probabilities at which the curves are sampled.</param>
 internal sealed record Distribution(string Title, IReadOnlyList<double> Shares, IReadOnlyList<LatencyCurve> Curves)
-    : Panel;
+    : Chart;
 
 /// <summary>One latency curve: each quantile's median over runs, up to the first censored quantile.</summary>
 internal sealed record LatencyCurve(Series Series, IReadOnlyList<double> Seconds);
@@ -155,7 +155,7 @@ internal sealed record HeatCell(double? Share, string Text, string Note, string 
 /// <summary>The parameter values that a tune search proposes, next to the baseline's.</summary>
 /// <param name="Table">A row per parameter, and a column per set.</param>
 /// <param name="Recommended">The index of the recommended column; null for none.</param>
-internal sealed record Settings(SummaryTable Table, int? Recommended) : Panel
+internal sealed record Settings(SummaryTable Table, int? Recommended) : Chart
 {
     /// <summary>The recommended set's rank and symptoms.</summary>
     public SetBadge? Badge { get; init; }

@@ -59,7 +59,7 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
         if (Largest(Recovery.Time) is not { } time) return null;
         // Unless the scenario asks for the schedule's recovery, Results has that of the whole network.
         string? schedule = null;
-        if (!ShownMetrics.Asked(result).Contains(time.Metric)
+        if (!ReportedMetrics.Asked(result).Contains(time.Metric)
             && result.Find(RunPeriods.RecoveryLength, set, time.Condition) is { Estimate: not null } whole)
             (schedule, time) = ($"on schedule after {Text(time)}", whole);
         Measurement[] runs = RunsOf(time);
@@ -79,7 +79,7 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
         return one.VersusBaseline is not { } contrast ? card : card with
         {
             Contrast = contrast,
-            Change = contrast.Verdict is Claim.Identical ? "="
+            Change = contrast.Verdict is VerdictKind.Identical ? "="
                 : new MetricFormatter(contrast).Cell(contrast.Difference, isSigned: true).Text,
             Tone = ContrastText.ToneOf(contrast),
         };
@@ -106,7 +106,7 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
 
     private string? Where(MetricEstimate one) =>
         result.Conditions.Count == 1 ? null
-        : one.Condition is JudgedThere.Calm ? "in the base case"
+        : one.Condition is VariantComparison.Calm ? "in the base case"
         : $"under {one.Condition}";
 
     private string? Limit(string metric) =>

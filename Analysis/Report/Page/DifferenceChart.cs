@@ -21,7 +21,7 @@ internal static class DifferenceChart
     {
         Contrast[] all = [.. result.Estimates.Where(one => one.Metric == metric)
             .Select(one => one.VersusBaseline).OfType<Contrast>()
-            .Select(one => ExposureFigures.Shown(result, one))];
+            .Select(one => ExposureValues.Shown(result, one))];
         if (all.Select(one => one.Difference).MaxBy(one => one?.Level ?? (one is null ? -1 : 0)) is not { } sample)
             yield break;
         MetricFormatter names = new(result.Labelled(all[0].Metric), []);
@@ -56,7 +56,7 @@ internal static class DifferenceChart
     /// <param name="own">The row of the set's own value.</param>
     private static ChartRow RowOf(ScenarioResult result, ChartRow own, Contrast change, MetricFormatter names)
     {
-        Figure figure =
+        FormattedValue figure =
             names.IsOfWindow ? ArmTable.FigureOf(change) : new MetricFormatter(change).Of(change.Difference!, true);
         string verdict = ContrastText.Verdict(change);
         string story =

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.ProtocolState;
-using static FlowSim.Analysis.Report.Page.SoftwareOfRun;
+using static FlowSim.Analysis.Report.Page.RunReplay;
 
 namespace FlowSim.Analysis.Report.Page;
 
@@ -42,7 +42,7 @@ internal sealed record DivergenceList(double From, double Until, IReadOnlyList<L
                ]),
         ])
     {
-        WithholdsStalls = result.Compression?.Withheld.Contains(TimedFigure.Stalls) ?? false,
+        WithholdsStalls = result.Compression?.Withheld.Contains(TimedEstimate.Stalls) ?? false,
     };
 }
 

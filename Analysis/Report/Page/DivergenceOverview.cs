@@ -44,7 +44,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         metric == WindowMetrics.Diverged || metric == ExposureMetrics.Diverged;
 
     /// <summary>Whether Results gives diverged nodes as their number per upgrade, and not as a share.</summary>
-    private bool IsInNodes => ShownMetrics.CountsExposure(whole);
+    private bool IsInNodes => ReportedMetrics.CountsExposure(whole);
 
     private string Level => HasRates ? " (95% CI)" : "";
 
@@ -54,7 +54,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     public Intervals? Impact => field ??= Changes();
 
     /// <summary>Whether a chart is that of divergence by set, and the chart of values has all its metrics.</summary>
-    public bool Repeats(Panel chart, Intervals values)
+    public bool Repeats(Chart chart, Intervals values)
     {
         if (!ReferenceEquals(chart, Headline) || Headline.Name is Causes) return false;
         MetricDefinition[] drawn = [.. values.Facets.Select(facet => MetricCatalogue.Named(facet.Metric!))];
@@ -148,7 +148,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         RoleDivergence? own = arm.Of(result.MainRole);
         ChartRow row = WithStuck(Row(index, arm.Name, own?.Nodes, NodesOf(result.MainRole), result.MainRole,
             zero: own?.ByConstruction), own?.Stuck?.Events ?? 0);
-        if (arm.Exposure is { IsZero: false } exposure && IsInNodes && ExposureFigures.CommonNodes(result) is null)
+        if (arm.Exposure is { IsZero: false } exposure && IsInNodes && ExposureValues.CommonNodes(result) is null)
             row = row with { Text = Invariant($"{row.Text} of {exposure.Nodes}") };
         if (own?.Nodes.Events is not 0 || arm.RunsWithDivergence.Events == 0) return row;
         return row.With($"divergence in other roles {DivergenceTable.Counts(arm.RunsWithDivergence)}");
@@ -174,7 +174,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
             int decimals = ImpactText.Decimals(one.Name);
             string change = $"paired {one.Change.ToValueText(decimals, isDifference: true)} {one.Change.Unit}";
             string values = $"{one.Before.ToValueText(decimals)} to {one.After.ToValueText(decimals)}";
-            bool isExact = one.Change.Bound is Bound.None;
+            bool isExact = one.Change.Bound is CensoringKind.None;
             return new ChartRow(ArmLabels.Qualified(arm), change,
             [
                 new Mark(0, one.Change.Value, $"{arm.Name}: {ImpactText.Label(one)} from {values} ({change}).")
@@ -236,7 +236,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         DivergenceArm arm = result.Arms[index];
         bool isCensored = frequency.Censored > 0 && zero is null;
         bool isCount = IsInNodes && role is not null;
-        Figure figure = isCount ? PerUpgrade(arm, frequency) : Figure.Of(frequency)!;
+        FormattedValue figure = isCount ? PerUpgrade(arm, frequency) : FormattedValue.Of(frequency)!;
         double scale = isCount ? 1 : 100;
         Mark mark = new(index, scale * figure.Value, $"{arm.Name}: {Counts(frequency)} {what} diverged"
             + (zero is { } why ? $". This holds {DivergenceRows.ByConstruction}: {DivergenceRows.Explained(why)}"
@@ -257,18 +257,18 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         return new ChartRow(label, HasRates ? $"{figure.Cell.Text} = {counts}" : figure.Marked(counts).Text, [mark]);
     }
 
-    private static Figure PerUpgrade(DivergenceArm arm, Frequency nodes) =>
+    private static FormattedValue PerUpgrade(DivergenceArm arm, Frequency nodes) =>
         arm.Exposure is { } own && ReferenceEquals(nodes, arm.Of(Role.Execution)?.Nodes)
-            ? Figure.Of(own.Diverged, Notation.MeanCount)
-            : Figure.Of(nodes)!.Times((double)nodes.Total / arm.Runs, Notation.MeanCount);
+            ? FormattedValue.Of(own.Diverged, Notation.MeanCount)
+            : FormattedValue.Of(nodes)!.Times((double)nodes.Total / arm.Runs, Notation.MeanCount);
 
     /// <summary>The role that the report's conclusion names for an arm.</summary>
     private RoleDivergence RoleOf(DivergenceArm arm) =>
         arm.RunsWithDivergence.Events == 0 && arm.Of(result.MainRole) is { } main ? main
-            : DivergenceFigures.Leading(result, arm);
+            : DivergenceValues.Leading(result, arm);
 
     private string? Interval(Frequency frequency) =>
-        HasRates ? Figure.Of(frequency)?.Interval(UnitAt.Last)?.Text : null;
+        HasRates ? FormattedValue.Of(frequency)?.Interval(UnitAt.Last)?.Text : null;
 
     private static string Counts(Frequency frequency) => Invariant($"{frequency.Events} of {frequency.Total}");
 }

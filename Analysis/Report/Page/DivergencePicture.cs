@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report.Page;
 /// <param name="Panes">The node in a set in which it did not diverge, if there is one, and then in the other. Empty if
 /// no execution node diverged, or the records lack the heights.</param>
 internal sealed record DivergencePicture(
-    string Title, IReadOnlyList<SeedGroup> Groups, IReadOnlyList<TimeChart> Panes) : Panel
+    string Title, IReadOnlyList<SeedGroup> Groups, IReadOnlyList<TimeChart> Panes) : Chart
 {
     /// <summary>With more seeds, a bar of the outcomes replaces the squares.</summary>
     public const int MostSquares = 40;
@@ -53,7 +53,7 @@ internal sealed record SeedRow(string Label, string Scenario, string Set, string
     public static SeedRow Count(string label, DivergenceArm arm, ulong[] seeds)
     {
         // A set that cannot diverge has no unknown runs, even if they were cut short.
-        bool mayHide = Tally.DivergedRuns.In(arm)!.Censored > 0;
+        bool mayHide = CountedRate.DivergedRuns.In(arm)!.Censored > 0;
         SeedSquare[] runs = [.. arm.Counted.Select(run =>
             new SeedSquare(Invariant($"seed {run.Key.Seed}"), arm.Set, run.Key.Seed, OutcomeOf(run)))];
         return new SeedRow(label, arm.Scenario, arm.Set, Counts(arm, mayHide),

@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>Selects the charts of estimates that both the HTML report and the exported figures draw.</summary>
 /// <param name="judged">The compared runs; null without parameter sets.</param>
-internal sealed class FigureCharts(ScenarioResult result, JudgedStudy? judged)
+internal sealed class FigureCharts(ScenarioResult result, StudyComparison? judged)
 {
     public SetOverview Sets { get; } = new(result, judged);
 
@@ -29,18 +29,18 @@ internal sealed class FigureCharts(ScenarioResult result, JudgedStudy? judged)
 
     public Distribution? Latency => HasSets && result.Arms is [] ? Sets.Latency : null;
 
-    public IEnumerable<Panel?> All => [.. Sweep, Values, .. DecidingTradeOffs, Rates?.Headline, Latency];
+    public IEnumerable<Chart?> All => [.. Sweep, Values, .. DecidingTradeOffs, Rates?.Headline, Latency];
 
     /// <summary>The chart that the report shows for another: the values replace a chart that only repeats them.
     /// </summary>
-    public Panel PageOf(Panel chart) => Values is { } values && Rates?.Repeats(chart, values) is true ? values : chart;
+    public Chart PageOf(Chart chart) => Values is { } values && Rates?.Repeats(chart, values) is true ? values : chart;
 
     private bool HasSets => result is { Estimates.Count: > 0, Map: null, Sensitivity: null, Robustness: null };
 
     /// <summary>The metrics of an upgrade study's Answer.</summary>
     private IEnumerable<string> OfStudy => result.Subject switch
     {
-        AnswerSubject.Price => ShownMetrics.OfPrice(result),
+        AnswerSubject.Price => ReportedMetrics.OfPrice(result),
         AnswerSubject.Liveness => result.Decides.Prepend(WindowMetrics.FinalizationStall.Name)
             .Except([WindowMetrics.Diverged.Name]),
         _ => result.Decides,

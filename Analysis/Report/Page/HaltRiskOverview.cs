@@ -54,6 +54,6 @@ internal static class HaltRiskOverview
 
         Mark MarkOf(HaltRiskSweep.Point at) => Mark.Of(Array.IndexOf(sets, at.Arm.Set), at.Mean, format.Scale,
             $"{at.Arm.Set}, if {Notation.Risk.Text(at.Share)} of chunks change: estimated {called} "
-            + $"{Figure.Of(at.Mean, notation)} ({Figure.Of(at.Mean, notation).Interval(UnitAt.Both)}).");
+            + $"{FormattedValue.Of(at.Mean, notation)} ({FormattedValue.Of(at.Mean, notation).Interval(UnitAt.Both)}).");
     }
 }

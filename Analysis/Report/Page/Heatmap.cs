@@ -6,4 +6,4 @@ namespace FlowSim.Analysis.Report.Page;
 /// <param name="Ys">The row labels.</param>
 /// <param name="Cells">In row-major order.</param>
 internal sealed record Heatmap(string Name, string Title, string XName, string YName, IReadOnlyList<string> Xs,
-    IReadOnlyList<string> Ys, IReadOnlyList<HeatCell> Cells) : Panel;
+    IReadOnlyList<string> Ys, IReadOnlyList<HeatCell> Cells) : Chart;

@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report.Page;
 /// <param name="Series">The legend entries.</param>
 /// <param name="Facets">The subplots, each with an axis.</param>
 internal sealed record Intervals(string Name, string Title, IReadOnlyList<Series> Series, IReadOnlyList<Facet> Facets)
-    : Panel
+    : Chart
 {
     /// <summary>The subplots. Only the first row of a set and condition keeps its problems.</summary>
     public IReadOnlyList<Facet> Facets { get; init; } = WithProblemsOnce(Facets);

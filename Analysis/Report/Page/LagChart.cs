@@ -43,10 +43,10 @@ internal static class LagChart
     /// <summary>The largest lag in each interval, labelled with any expired transactions.</summary>
     private static TimeLine LineOf(ScenarioResult result, Measurement run)
     {
-        LoadCourse load = run.Health!.Load!;
+        LoadTimeline load = run.Health!.Load!;
         var series = Series.OfSet(result, run.Key.Set, Series.LabelOf(result, run.Key.Set));
         string[] losses = run.Find(LossMetrics.Expired.Name) is { Value: > 0 } lost
-            ? [$"{new Figure(lost.Value / load.Transactions, Notation.Rate, lost.Bound)} expired"]
+            ? [$"{new FormattedValue(lost.Value / load.Transactions, Notation.Rate, lost.Bound)} expired"]
             : [];
         return new(series.Name, Pen.OfSet(series),
             [.. load.Lags.Select((lag, i) => (double[])[(i + 0.5) * load.Seconds, lag])])

@@ -12,7 +12,7 @@ internal static class LimitChart
     private const int MostLimits = 2;
 
     /// <summary>Charts the limits that rule out a set, or else the first limits; null without limits.</summary>
-    public static Intervals? Of(ScenarioResult result, JudgedStudy? judged, IReadOnlyList<string> sets)
+    public static Intervals? Of(ScenarioResult result, StudyComparison? judged, IReadOnlyList<string> sets)
     {
         if (judged?.Shortlist is not { Limits.Count: > 0 } shortlist) return null;
         SetLimit[] broken =
@@ -51,7 +51,7 @@ internal static class LimitChart
     }
 
     /// <summary>A set's worst value of a metric across conditions; null if the metric has no limit.</summary>
-    public static KeyNumber? Number(ScenarioResult result, JudgedStudy? judged, string metric, string set)
+    public static KeyNumber? Number(ScenarioResult result, StudyComparison? judged, string metric, string set)
     {
         if (judged?.Shortlist?.Limits.FirstOrDefault(one => one.AppliesTo(set)
             && one.Limit.Metric.Name == metric) is not { } limit) return null;
@@ -76,13 +76,13 @@ internal static class LimitChart
         };
     }
 
-    private static LimitedValue[] ValuesOf(ScenarioResult result, JudgedStudy judged, SetLimit limit, string set) =>
+    private static LimitedValue[] ValuesOf(ScenarioResult result, StudyComparison judged, SetLimit limit, string set) =>
     [
         .. from condition in judged.Worlds.Index()
            where !result.IsCancelled(set, condition.Item.Condition)
            where limit.HoldsIn(condition.Item.Condition) && limit.AppliesTo(set)
            let estimate = IntervalEstimate.OfLimited(
-               limit.EstimateOf(set, new RunsThere(condition.Item.Condition, condition.Item.Judged.Runs)),
+               limit.EstimateOf(set, new VariantRuns(condition.Item.Condition, condition.Item.Judged.Runs)),
                    limit.Limit.Metric)
            where estimate is not null
            select new LimitedValue(condition.Index, condition.Item.Condition, estimate),

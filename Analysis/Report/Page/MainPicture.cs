@@ -13,16 +13,16 @@ internal static class MainPicture
     /// <summary>The picture of what decides. If the runs lack its data, the next one takes its place; null if nothing
     /// was measured.</summary>
     /// <param name="overview">The study's leading charts.</param>
-    public static Panel? Choose(ScenarioResult result, Overview overview, RecordedRuns runs)
+    public static Chart? Choose(ScenarioResult result, Overview overview, RecordedRuns runs)
     {
         if (result.IsStory && RunPicture.Draw(runs.Worst()) is { } run) return run;
         if (overview.OfSweep is { } curve) return curve;
         if (!result.AsksVerdict && OfFirstOutcome(result, runs) is { } outcome) return outcome;
         if (result.Limitations is { } orderings) return DivergencePicture.Draw(result.Scenario, orderings);
-        if (ReadoutLeads.IsAboutDivergence(result) && DivergencePicture.Draw(result, runs) is { } seeds) return seeds;
+        if (RankingLeaders.IsAboutDivergence(result) && DivergencePicture.Draw(result, runs) is { } seeds) return seeds;
         if (overview.Charts.OfType<TimeCharts>().FirstOrDefault(chart => chart.Name is SchedulePicture.Tab) is { } both)
             return SchedulePicture.Errors(both);
-        Panel? leading = overview.Charts.FirstOrDefault(chart =>
+        Chart? leading = overview.Charts.FirstOrDefault(chart =>
             chart is not (Settings or Curves { IsZeroByConstruction: true }));
         return (leading is Intervals ? StagesOfOneSet(result) : null) ?? Deciding(leading);
     }
@@ -34,7 +34,7 @@ internal static class MainPicture
 
     /// <summary>The squares if the gravest outcome is one that they show, and otherwise the wait over time. Null if
     /// the sets' metrics tell them apart, or the runs have no such wait.</summary>
-    private static Panel? OfFirstOutcome(ScenarioResult result, RecordedRuns runs)
+    private static Chart? OfFirstOutcome(ScenarioResult result, RecordedRuns runs)
     {
         ScenarioResult labelled = new ArmLabels(result).Labelled();
         Outcomes outcomes = new(labelled, FindingCatalogue.Of(labelled, isShort: true));
@@ -57,7 +57,7 @@ internal static class MainPicture
 
     /// <summary>A chart of several metrics keeps only the first, which decides. One that is zero in all runs, as
     /// symptoms should be, shows nothing and yields to the next.</summary>
-    private static Panel? Deciding(Panel? chart)
+    private static Chart? Deciding(Chart? chart)
     {
         if (chart is not Intervals { Facets: [{ Metric: not null } first, ..] } values) return chart;
         Facet shown = values.Facets.FirstOrDefault(

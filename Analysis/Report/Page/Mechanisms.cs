@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report.Page;
 /// <param name="Heading">The card title.</param>
 /// <param name="Columns">The mechanisms.</param>
 internal sealed record Mechanisms(
-    string Title, string Heading, IReadOnlyList<string> Columns, IReadOnlyList<MechanismRow> Rows) : Panel
+    string Title, string Heading, IReadOnlyList<string> Columns, IReadOnlyList<MechanismRow> Rows) : Chart
 {
     public static Overview OverviewOf(LimitationsResult result)
     {

@@ -9,12 +9,12 @@ namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>One metric's estimates for any chart: as Results gives them, with the problems of their runs.</summary>
 /// <param name="judged">The runs and limits; null if only the result is known.</param>
-internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, string asked)
+internal sealed class MetricMarks(ScenarioResult result, StudyComparison? judged, string asked)
 {
     /// <summary>The most runs drawn as dots; more would hide the estimate.</summary>
     private const int MostDots = 200;
 
-    private readonly string metric = ExposureFigures.Shown(result, asked);
+    private readonly string metric = ExposureValues.Shown(result, asked);
 
     private readonly double? step = asked != result.RankingMetrics.FirstOrDefault() ? null
         : ResultTables.SmallestGap(result.Estimates.Where(one => one.Metric == asked));
@@ -61,7 +61,7 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
     private double Scale => StallUnit switch { "min" => 1 / 60d, "h" => 1 / 3_600d, _ => Names.Scale };
 
     private int? Nodes =>
-        metric == ExposureMetrics.Diverged.Name ? ExposureFigures.CommonNodes(result.Divergence) : null;
+        metric == ExposureMetrics.Diverged.Name ? ExposureValues.CommonNodes(result.Divergence) : null;
 
     private string Quantity
     {
@@ -99,7 +99,7 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
     public Facet FacetOf(string condition, IEnumerable<ChartRow> rows)
     {
         string title = IsWeighted ? "all conditions, by their chances" : BugTable.Heading(result, condition);
-        return new Facet(result.Conditions is [JudgedThere.Calm] ? "" : title, Axis, [.. rows])
+        return new Facet(result.Conditions is [VariantComparison.Calm] ? "" : title, Axis, [.. rows])
         {
             Band = Allowed(condition) ?? Expected(condition),
             Spans = Spans,
@@ -116,7 +116,7 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
         ChartRow row = new ChartRow(label, "not measured", []).With(problems);
         if (EstimateOf(set, condition) is not { } estimate) return row;
 
-        Figure figure = FigureOf(estimate).WithInterval(result.Seeds > 1);
+        FormattedValue figure = FigureOf(estimate).WithInterval(result.Seeds > 1);
         if (figure.Never is not null) return row with { Text = figure.Cell.Text };
         string text = IsZeroByConstruction(estimate) ? DivergenceRows.Zero : figure.Cell.Text;
         string story =
@@ -163,7 +163,7 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
     private bool IsZeroByConstruction(IntervalEstimate estimate) =>
         estimate.High is 0 && (estimate.Statistic is Statistic.Share || ExposureMetrics.IsCount(metric));
 
-    private Figure FigureOf(IntervalEstimate estimate) => Names.IsOfWindow ? MetricFormatter.FigureOf(metric, estimate)
+    private FormattedValue FigureOf(IntervalEstimate estimate) => Names.IsOfWindow ? MetricFormatter.FigureOf(metric, estimate)
         : new MetricFormatter(metric, [estimate.Value], step).Of(estimate);
 
     private IntervalEstimate? EstimateOf(string set, string condition)
@@ -179,7 +179,7 @@ internal sealed class MetricMarks(ScenarioResult result, JudgedStudy? judged, st
         from under in judged!.Worlds
         where under.Name == condition
         select IntervalEstimate.OfLimited(
-            limit.EstimateOf(set, new RunsThere(condition, under.Judged.Runs)), limit.Limit.Metric)).FirstOrDefault();
+            limit.EstimateOf(set, new VariantRuns(condition, under.Judged.Runs)), limit.Limit.Metric)).FirstOrDefault();
 
     private IEnumerable<SetLimit> LimitsIn(string condition) => (judged?.Shortlist?.Limits ?? []).Where(one =>
         one.Than is null && (one.Set is null || result.Sets.Count == 1) && one.HoldsIn(condition)

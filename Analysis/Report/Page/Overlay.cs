@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report.Page;
 /// <summary>All sets' schedule error and view time over time, as means over runs. <see cref="SchedulePicture"/> turns
 /// it into charts, once there is a result.</summary>
 /// <param name="Subject">A set that must be drawn first, however many there are; null for none.</param>
-internal sealed record Overlay(IReadOnlyList<OverlaidCondition> Conditions, string? Subject) : Panel;
+internal sealed record Overlay(IReadOnlyList<OverlaidCondition> Conditions, string? Subject) : Chart;
 
 /// <summary>The sets under one condition, from <c>From</c> to <c>Until</c> in simulated seconds.</summary>
 /// <param name="Faults">The start and end of each temporary fault.</param>
@@ -39,7 +39,7 @@ internal sealed record OverlaidCondition(
         double from = Math.Max(0, first - (until - first) / 10);
         return new OverlaidCondition(name, from, until, faults,
         [
-            .. SetOfRuns.Group([.. known.Select(one => one.Run)]).Select(set => OverlaidSet.Of(set, from, until) with
+            .. SetSample.Group([.. known.Select(one => one.Run)]).Select(set => OverlaidSet.Of(set, from, until) with
             {
                 RecoveryStart = RecoveryStart(known.Where(one => one.Run.Key.Set == set.Name)),
             }),
@@ -74,7 +74,7 @@ internal sealed record OverlaidSet(
     /// <summary>The second from which the recovery time counts; null unless it is the same in all runs.</summary>
     internal double? RecoveryStart { get; init; }
 
-    public static OverlaidSet Of(SetOfRuns set, double from, double until)
+    public static OverlaidSet Of(SetSample set, double from, double until)
     {
         double step = (until - from) / Steps;
         double[] errors = Means(row => row.ScheduleErrorSeconds), views = Means(row => row.View);

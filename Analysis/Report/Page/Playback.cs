@@ -1,5 +1,5 @@
 using FlowSim.Analysis.Measures;
-using static FlowSim.Analysis.Report.Page.SoftwareOfRun;
+using static FlowSim.Analysis.Report.Page.RunReplay;
 
 namespace FlowSim.Analysis.Report.Page;
 
@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report.Page;
 /// <param name="Omitted">How many minor chapters are left out.</param>
 /// <param name="Resolution">The milliseconds between the samples of a long run's series; otherwise 1.</param>
 /// <param name="Series">The view, its leader, and the heights from proposed to sealed.</param>
-internal sealed record Playback(string Headline, IReadOnlyList<DrawnChapter> Chapters, int Opens, int Omitted,
+internal sealed record Playback(string Headline, IReadOnlyList<DrawnEvent> Chapters, int Opens, int Omitted,
     long Resolution, IReadOnlyList<DrawnSteps> Series, IReadOnlyList<DrawnPartition> Partitions)
 {
     private const int MostChapters = 100;
@@ -19,15 +19,15 @@ internal sealed record Playback(string Headline, IReadOnlyList<DrawnChapter> Cha
     public static Playback? Of(PlayedRun run)
     {
         if (run is not { Course: { } timeline, Story: { } story }) return null;
-        Chapter key = story.KeyChapter;
+        StoryEvent key = story.KeyChapter;
         Dictionary<string, StoryMoment> moments = new StoryMoments(run, timeline, story).List();
-        HashSet<Chapter?> opened = [key, .. moments.Values.Select(moment => moment.Chapter)];
-        Chapter[] kept = [.. story.Chapters.Index()
+        HashSet<StoryEvent?> opened = [key, .. moments.Values.Select(moment => moment.Chapter)];
+        StoryEvent[] kept = [.. story.Chapters.Index()
             .OrderBy(one => (!opened.Contains(one.Item), one.Item.Kind)).Take(MostChapters)
             .OrderBy(one => one.Index).Select(one => one.Item)];
         var indexes = run.Nodes.Index().ToDictionary(one => one.Item.Name, one => one.Index);
         return new Playback(story.Headline,
-            [.. kept.Select(one => new DrawnChapter(Short(one.ShownAt)!.Value, StoryWords.Time(one.At, run.Clock),
+            [.. kept.Select(one => new DrawnEvent(Short(one.ShownAt)!.Value, StoryWords.Time(one.At, run.Clock),
                 one.Text, one.IsTrouble, [.. one.Marked.Select(name => indexes[name])]))],
             Array.IndexOf(kept, key), story.Chapters.Count - kept.Length, timeline.Series.Max(one => one.Resolution),
             [.. timeline.Series.SkipLast(run.HasPipeline ? 0 : 2).Select(DrawnSteps.Of)],
@@ -47,7 +47,7 @@ internal sealed record DrawnMoment(double At, int Chapter, string? Node);
 /// <param name="At">The simulated second at which the picture shows what it says.</param>
 /// <param name="Time">Its time as <c>explain</c> prints it.</param>
 /// <param name="Nodes">The indexes of the nodes to highlight.</param>
-internal sealed record DrawnChapter(double At, string Time, string Text, bool IsTrouble, int[] Nodes);
+internal sealed record DrawnEvent(double At, string Time, string Text, bool IsTrouble, int[] Nodes);
 
 /// <summary>A <see cref="StepSeries"/> as differences between its steps, which compress well.</summary>
 internal sealed record DrawnSteps(long[] Times, long[] Values)

@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Report.Page;
 /// <summary>The risk of an exposed start against how far the node is behind, on a logarithmic axis.</summary>
 /// <param name="Ticks">The first and the last are the ends of the axis.</param>
 internal sealed record RiskChart(
-    string Title, string Axis, IReadOnlyList<RiskTick> Ticks, IReadOnlyList<RiskLine> Lines) : Panel
+    string Title, string Axis, IReadOnlyList<RiskTick> Ticks, IReadOnlyList<RiskLine> Lines) : Chart
 {
     /// <summary>The chart of a result; null without an exposed start.</summary>
     public static RiskChart? Of(ScenarioResult result)
@@ -13,9 +13,9 @@ internal sealed record RiskChart(
         if (result.Divergence is not { } rates || RiskCurve.Of(rates) is not [_, ..] curves) return null;
         (double from, double until) = RiskCurve.Span(curves);
         return new RiskChart($"{RiskText.Title} (95% CI)", RiskText.Axis,
-            [.. RiskText.Ticks(from, until).Select(time => new RiskTick(time, ExposureFigures.Time(time).Text))],
+            [.. RiskText.Ticks(from, until).Select(time => new RiskTick(time, ExposureValues.Time(time).Text))],
             [.. curves.Select((curve, i) => new RiskLine(
-                Series.OfOther(result, ExposureFigures.NameOf(curve, curves), i + 1),
+                Series.OfOther(result, ExposureValues.NameOf(curve, curves), i + 1),
                 [.. curve.Points(from, until).Select(at => (double[])[Round(at.SecondsBehind), Round(100 * at.Risk)])],
                 [.. curve.Bins.Select(bin => MarkOf(curve, bin))],
                 Times(curve, hasDiverged: true), Times(curve, hasDiverged: false)))]);

@@ -27,7 +27,7 @@ internal static class RiskOverview
     private static Intervals? Chart(RareCauseResult result, Stratum stratum)
     {
         StratumRisk[] risks = RisksOf(result, stratum);
-        double per = RareCauseClaims.Per(result, stratum);
+        double per = RareCauseTopic.Per(result, stratum);
         bool isWith = stratum == Stratum.WithCause;
         string least = isWith && result.IsTruncated ? "≥ " : "", unit = Invariant($"per {per:N0} upgrades");
         return risks.Length == 0 ? null : new Intervals(isWith ? "Risk" : "Other causes",

@@ -4,7 +4,7 @@ namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>The picture of a single upgrade: its nodes, which the replay's data has, above the chain's progress.
 /// </summary>
-internal sealed record RunPicture(TimeChart Progress) : Panel
+internal sealed record RunPicture(TimeChart Progress) : Chart
 {
     private const int Samples = 200;
 
@@ -41,7 +41,7 @@ internal sealed record RunPicture(TimeChart Progress) : Panel
         IEnumerable<TimeStrip> waves = RunEvents.Of(played).Rollouts.Select(rollout =>
             new TimeStrip("waves", [.. rollout.Select(wave => new TimeBand(wave.From, wave.Until, wave.Narrow))]));
         // No height shows collection, so its stalls come from the story.
-        LayerCourse[] stages = [new("collection", played.Story?.CollectionStalls ?? [], []), .. played.Layers];
+        StageTimeline[] stages = [new("collection", played.Story?.CollectionStalls ?? [], []), .. played.Layers];
         IEnumerable<TimeStrip> stalls = stages.Where(layer => layer.Standstills.Count > 0).Select(layer =>
             new TimeStrip($"{layer.Name} stalls", [.. Outage.Union(layer.Standstills).Select(BandOf)])
             { IsOfStalls = true });

@@ -33,7 +33,7 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
     private static string RecoveryText(IntervalEstimate time)
     {
         string seconds = new MetricFormatter(Recovery.Time.Name, [time.Value]).Cell(time).Text;
-        return time.Censoring is Bound.None ? $"recovers after {seconds}" : $"recovery takes {seconds}";
+        return time.Censoring is CensoringKind.None ? $"recovers after {seconds}" : $"recovery takes {seconds}";
     }
 
     private TimeChart Chart(OverlaidCondition there, OverlaidSet[] sets)
@@ -107,7 +107,7 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
 
         // One that did not end is labelled at its bound, without a mark.
         at = Math.Clamp(at, there.From, there.Until);
-        Callout recovered = new(at, line.ValueAt(at), rows, line.Pen, IsMarked: time!.Censoring is Bound.None);
+        Callout recovered = new(at, line.ValueAt(at), rows, line.Pen, IsMarked: time!.Censoring is CensoringKind.None);
         return new DrawnSet(line, recovered, overshot);
     }
 

@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>The key numbers and charts of one or more parameter sets.</summary>
 /// <param name="judged">The runs and limits; null if only the result is known.</param>
-internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
+internal sealed class SetOverview(ScenarioResult result, StudyComparison? judged)
 {
     /// <summary>Further metrics are added to a chart up to this many rows.</summary>
     private const int MostRows = 6;
@@ -26,7 +26,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         ?? (result.Sets.Count <= 2 ? result.Sets[^1] : Improvement?.Set ?? result.Decision?.Leader ?? Ranked.First());
 
     private Contrast? Improvement =>
-        result.Decision is { } decision ? ReadoutLeads.Improvement(result, decision) : null;
+        result.Decision is { } decision ? RankingLeaders.Improvement(result, decision) : null;
 
     private string Baseline => result.Sets[0];
 
@@ -72,13 +72,13 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     /// The chart of per-view values over time, shown first if the base case halts; null for none.
     /// </param>
     /// <param name="sweep">Its first chart leads if the sets are too many for a row or a curve each.</param>
-    public Overview Whole(Lanes? lanes, Curves[] sweep)
+    public Overview Whole(TimeSeriesChart? lanes, Curves[] sweep)
     {
         bool isAboutFinality = Metrics is [var first, ..]
             && (first == ArrivalObserver.FinalP50.Name || first == ArrivalObserver.FinalP99.Name);
         (Distribution? latency, Intervals? limited) = (Latency, LimitChart.Of(result, judged, result.Sets));
         bool hasHalt = lanes?.Sets.Any(lane => lane.Halt is not null) is true;
-        Panel?[] charts = result switch
+        Chart?[] charts = result switch
         {
             _ when hasHalt =>
                 [lanes, Values, Differences, limited, latency],
@@ -90,10 +90,10 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
             _ => [Values, Differences, limited, latency],
         };
         if (result.Curve is not null && sweep.Length > 0)
-            return Overview.From(sweep[0]) with { More = [.. charts.OfType<Panel>()] };
+            return Overview.From(sweep[0]) with { More = [.. charts.OfType<Chart>()] };
         return !hasHalt && result.Sets.Count > MostCurves && sweep is [var trend, ..]
             && trend.Levels.All(level => level.Value is not null)
-            ? Overview.From(trend) with { More = [.. charts.OfType<Panel>()] }
+            ? Overview.From(trend) with { More = [.. charts.OfType<Chart>()] }
             : Overview.From(charts);
     }
 
@@ -126,7 +126,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
                 {
                     Set = set,
                     Contrast = contrast,
-                    Change = contrast.Verdict is Claim.Identical || contrast.Difference is null ? "="
+                    Change = contrast.Verdict is VerdictKind.Identical || contrast.Difference is null ? "="
                         : format.Cell(contrast.Difference, isSigned: true).Text,
                     Tone = ContrastText.ToneOf(contrast),
                 };
@@ -139,7 +139,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     /// </summary>
     private static string Versus(Contrast contrast, MetricFormatter format) =>
         $"vs {contrast.Reference} ({format.Cell(contrast.Compared.Reference)}): {ContrastText.Verdict(contrast)}"
-        + (contrast.Difference is { Censoring: Bound.None, Statistic: Statistic.Median } paired
+        + (contrast.Difference is { Censoring: CensoringKind.None, Statistic: Statistic.Median } paired
             && contrast.Compared is ({ } set, { } reference)
             && format.Number(paired.Value) != format.Number(set.Value - reference.Value)
                 ? "; the change is the median per seed"
@@ -192,7 +192,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
             isTested ? RunsOf(set, condition) : null);
     }
 
-    private static LatencyCurve CurveOf(Series series, SetOfRuns? set)
+    private static LatencyCurve CurveOf(Series series, SetSample? set)
     {
         // Skip runs without a finality latency, as the estimates do.
         IReadOnlyList<int>[] runs = [.. (set?.Runs ?? []).Where(run => run[ArrivalObserver.FinalP50.Name] is not null)
@@ -217,8 +217,8 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     }
 
     /// <summary>The latency by stage, if the first metric is a transaction metric.</summary>
-    private Journey? Stages() => judged is not null && Metrics is [var first, ..]
-        && first.StartsWith("tx-", StringComparison.Ordinal) ? Journey.Of(judged.Study) : null;
+    private StageLatencyChart? Stages() => judged is not null && Metrics is [var first, ..]
+        && first.StartsWith("tx-", StringComparison.Ordinal) ? StageLatencyChart.Of(judged.Study) : null;
 
     /// <summary>The metric of the conclusion and the primary ones, and further ones if the rows are few.</summary>
     private IEnumerable<string> Charted
@@ -237,7 +237,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     private string Marked(string set, string? label = null) =>
         (label ?? set) + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo);
 
-    private SetOfRuns? RunsOf(string set, string condition) => judged?.Worlds
+    private SetSample? RunsOf(string set, string condition) => judged?.Worlds
         .FirstOrDefault(under => under.Name == condition)?.Judged is { } there
         && there.IndexOf(set) is >= 0 and var at
         ? there.Groups[at]
@@ -246,7 +246,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     private static string Uncertainty(MetricEstimate one, MetricFormatter format) =>
         one.RunsWithAny is { } any ? Invariant($"any in {any.Events} of {Strings.Count(any.Total, "run")}")
         : one.Estimate!.Never is not null ? BoundText.Endless
-        : one.Estimate.Censoring is not Bound.None ? "censored: runs halted or ended first"
+        : one.Estimate.Censoring is not CensoringKind.None ? "censored: runs halted or ended first"
         : $"median of {Strings.Count(one.Estimate.Runs, "run")}"
             + (format.Interval(one.Estimate)?.Text is { } interval ? $" · {interval}" : "")
             + (one.SkewedMean is { } mean ? $" · mean {format.Text(mean)}" : "");

@@ -1,12 +1,12 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
-using static FlowSim.Analysis.Measures.LandmarkKind;
+using static FlowSim.Analysis.Measures.TimelineEventKind;
 
 namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>A simulated time, and the chapter that tells it, if any.</summary>
 /// <param name="Node">The node whose history tells it instead; null for none.</param>
-internal sealed record StoryMoment(SimTime At, Chapter? Chapter = null, string? Node = null);
+internal sealed record StoryMoment(SimTime At, StoryEvent? Chapter = null, string? Node = null);
 
 /// <summary>Finds in a run the events that the cells of "What happened" open.</summary>
 internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, RunStory story)
@@ -119,12 +119,12 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
     private StoryMoment? FindAtNode(IEnumerable<TimelineEvent> entries) =>
         entries.Select(entry => Find(entry.At)! with { Node = NameNode(entry) }).FirstOrDefault();
 
-    private StoryMoment? FindFirst(params LandmarkKind[] kinds) => FindFirst(entry => kinds.Contains(entry.Kind));
+    private StoryMoment? FindFirst(params TimelineEventKind[] kinds) => FindFirst(entry => kinds.Contains(entry.Kind));
 
     private StoryMoment? FindFirst(Func<TimelineEvent, bool> matches) =>
         Find(timeline.Events.Where(matches).Min(entry => (SimTime?)entry.At));
 
     private string NameNode(TimelineEvent entry) => played.Nodes[entry.Node].Name;
 
-    private static StoryMoment? Show(Chapter? chapter) => chapter is null ? null : new(chapter.ShownAt, chapter);
+    private static StoryMoment? Show(StoryEvent? chapter) => chapter is null ? null : new(chapter.ShownAt, chapter);
 }

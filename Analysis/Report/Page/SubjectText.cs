@@ -10,7 +10,7 @@ internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawba
 {
     /// <summary>The sentences; null if the report's conclusion is already about the set on the cards.</summary>
     /// <param name="leader">The set that the conclusion speaks well of; null for none.</param>
-    public static SubjectText? Of(ScenarioResult result, JudgedStudy judged, Overview overview, string? leader)
+    public static SubjectText? Of(ScenarioResult result, StudyComparison judged, Overview overview, string? leader)
     {
         Contrast[] shown = [.. overview.Numbers.Select(one => one.Contrast).OfType<Contrast>()
             .OrderByDescending(one => result.RankingMetrics.Contains(one.Metric))];
@@ -26,7 +26,7 @@ internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawba
             .Where(one => DrawbackText.IsTold(one)
                 && one.Kind is DrawbackKind.Worse or DrawbackKind.RareHarm or DrawbackKind.MoreBlocks)
             .Select(one => one with { Contrast = labels.Of(one.Contrast) })];
-        Prose? against = new DrawbackSummary(labelled).Lists(drawbacks);
+        RichText? against = new DrawbackSummary(labelled).Lists(drawbacks);
         return new SubjectText(HeadlineOf(labelled, name, own), against is null ? [] : AnswerLines.Of(against.Text));
     }
 

@@ -17,7 +17,7 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
         .Where(bound => bound.Key is BoundKey.Limits).ToLookup(bound => (bound.Set, bound.Condition));
 
     /// <summary>A chart for each of some metrics; none without a sweep.</summary>
-    public static Curves[] Of(ScenarioResult result, JudgedStudy? judged, IEnumerable<string> metrics) =>
+    public static Curves[] Of(ScenarioResult result, StudyComparison? judged, IEnumerable<string> metrics) =>
         Along(result) is not { } sweep ? [] :
         [
             .. metrics.Select(metric => new MetricMarks(result, judged, metric))

@@ -12,7 +12,7 @@ internal static class SweepPicture
 {
     /// <summary>Null unless some factor is a number, and something that was measured can be drawn.</summary>
     /// <param name="curves">Those of the deciding metrics, and of the others that the report has.</param>
-    public static Panel? Choose(ScenarioResult result, JudgedStudy? judged, Curves[] curves)
+    public static Chart? Choose(ScenarioResult result, StudyComparison? judged, Curves[] curves)
     {
         if (curves is [] || !result.Levels.Any(one => one.Level.IsNumber)) return null;
         // Limits decide unless they leave several sets for a named metric to rank.
@@ -40,7 +40,7 @@ internal static class SweepPicture
         Fact[]? facts = comparison.Leading is [_, ..] leading ? leading
             : Array.Find(comparison.Common, alike => alike[0] is { Rank: null, Size: not null });
         if (facts is not [var first, ..]) return null;
-        if (first.Finding?.Rule.Tally == Tally.DivergedRuns && ofMetric is not null) return ofMetric;
+        if (first.Finding?.Rule.Tally == CountedRate.DivergedRuns && ofMetric is not null) return ofMetric;
         if (first.Finding is not null || first.Size is null) return DrawRuns(result, facts);
         bool isOfStalls = first.Rank is OutcomeRank.Stall;
         string title = isOfStalls ? "Longest stall or pause over 10 s, in the worst run" : Capitalized(first.Topic);
@@ -65,9 +65,9 @@ internal static class SweepPicture
     private static bool IsKnown(ScopedRuns sample, Func<Measurement, bool> canShow) =>
         sample.Runs.All(run => canShow(run) && !RunStalls.HasHalt(run));
 
-    private static Mark Sized(Figure size) => new(0, size.Value, size.Words.Text)
+    private static Mark Sized(FormattedValue size) => new(0, size.Value, size.Words.Text)
     {
-        IsCensored = size.Bound is not Bound.None,
-        Sign = Bounded.Sign(size.Bound).Trim(),
+        IsCensored = size.Bound is not CensoringKind.None,
+        Sign = CensoredValue.Sign(size.Bound).Trim(),
     };
 }

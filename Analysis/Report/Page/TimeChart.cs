@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Report.Page;
 /// <summary>Charts over time, of which a reader sees one at a time.</summary>
 /// <param name="Name">The tab label.</param>
 /// <param name="Conditions">A chart for each condition. The first is shown initially.</param>
-internal sealed record TimeCharts(string Name, string Title, IReadOnlyList<TimeChart> Conditions) : Panel
+internal sealed record TimeCharts(string Name, string Title, IReadOnlyList<TimeChart> Conditions) : Chart
 {
     /// <summary>More lines leave no room for their labels.</summary>
     private const int MostSets = 8;

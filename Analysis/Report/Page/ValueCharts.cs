@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>The charts that have an estimate for each set and condition, with the sets' ranks.</summary>
 /// <param name="judged">The runs and limits; null if only the result is known.</param>
-internal sealed class ValueCharts(ScenarioResult result, JudgedStudy? judged)
+internal sealed class ValueCharts(ScenarioResult result, StudyComparison? judged)
 {
     /// <summary>A trade-off's axis is logarithmic if its largest value is this many times its smallest.</summary>
     private const double LogRatio = 30;
@@ -95,7 +95,7 @@ internal sealed class ValueCharts(ScenarioResult result, JudgedStudy? judged)
 /// <param name="Series">The sets.</param>
 /// <param name="Views">One for each condition that has both metrics.</param>
 internal sealed record TradeOff(string Name, string Title, IReadOnlyList<Series> Series, IReadOnlyList<TradeView> Views)
-    : Panel;
+    : Chart;
 
 /// <summary>A trade-off under one condition. Its three lists have a row for each set.</summary>
 /// <param name="Title">Empty without conditions.</param>

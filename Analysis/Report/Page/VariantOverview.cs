@@ -8,7 +8,7 @@ internal static class VariantOverview
 {
     public static Overview Of(ScenarioResult result, SensitivityResult sensitivity)
     {
-        if (SensitivityStatement.InOrder(sensitivity.Without(result.Unchanged)) is not [var answer, ..])
+        if (SensitivityTopic.InOrder(sensitivity.Without(result.Unchanged)) is not [var answer, ..])
             return new Overview([], []);
         MetricFormatter format = SensitivityText.AmountsOf(answer);
         bool isDifference = answer.Reference is not null;
@@ -28,7 +28,7 @@ internal static class VariantOverview
             ]));
 
         ChartRow Row(VariantEffect one, int series) => new(one.Name, format.Cell(one.Estimate, isDifference).Text,
-            one.Estimate is not { } estimate || (isDifference && estimate.Censoring is Bound.InPart) ? [] :
+            one.Estimate is not { } estimate || (isDifference && estimate.Censoring is CensoringKind.InPart) ? [] :
             [
                 Mark.Of(series, estimate, format.Scale,
                     $"{what}, {one.Name}: {SetOverview.WithInterval(format, estimate, isDifference)}."),

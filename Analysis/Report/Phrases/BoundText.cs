@@ -51,9 +51,9 @@ internal static class BoundText
     {
         if (bound is { Value: null, Verdict: not BoundVerdict.Unknown })
             return bound.Check.Runs.All(run => run.Found.Value == 0) ? "0 in both sets" : "a rise from 0";
-        if (bound.Value is not { } value || bound is { Than: not null, Censoring: Bound.InPart }) return null;
+        if (bound.Value is not { } value || bound is { Than: not null, Censoring: CensoringKind.InPart }) return null;
         if (bound is { Than: not null, Cause: UnknownCause.LostTransactions }) return null;
-        return (bound.IsOfEveryRun ? OfWorstRun(bound, new Bounded(value, bound.Censoring)) : OfStatistic(bound))
+        return (bound.IsOfEveryRun ? OfWorstRun(bound, new CensoredValue(value, bound.Censoring)) : OfStatistic(bound))
             + Unseen(bound);
     }
 
@@ -64,7 +64,7 @@ internal static class BoundText
         if (bound.Warnings is [_, ..] warnings) return string.Join(", and ", warnings.Select(flaw => flaw.Reason));
         if (bound.Check.IsCancelled)
         {
-            string what = bound.Condition is JudgedThere.Calm ? "variant" : "condition";
+            string what = bound.Condition is VariantComparison.Calm ? "variant" : "condition";
             return $"not tested, as the set{(bound.Than is null ? "" : " or its reference")} overrides the {what}";
         }
 
@@ -158,7 +158,7 @@ internal static class BoundText
             ? "; time compression hides late, refused and lost transactions"
             : "";
 
-    private static string OfWorstRun(BoundResult bound, Bounded worst)
+    private static string OfWorstRun(BoundResult bound, CensoredValue worst)
     {
         IReadOnlyList<RunCheck> runs = bound.Check.Runs;
         Measurement[] measured = [.. runs.Select(run => run.Run).OfType<Measurement>()];
@@ -166,7 +166,7 @@ internal static class BoundText
             .Where(one => one.Run is not null && (bound.Max is not null || one.Found.Value == worst))
             .Select(one => EndlessQuantiles.InRun(one.Run!, PeriodMetrics.NameIn(bound.Metric, one.Period)))];
         EndlessWaits? never = endless.MaxBy(waits => waits?.Share);
-        string text = new Figure(worst.Value, NotationOf(bound, worst.Value), worst.Bound) { Never = never }.Words.Text;
+        string text = new FormattedValue(worst.Value, NotationOf(bound, worst.Value), worst.Bound) { Never = never }.Words.Text;
         int judged = runs.Count(run => run.Found.Value is not null);
         if (runs.Count > 1)
         {
@@ -190,7 +190,7 @@ internal static class BoundText
     {
         IntervalEstimate estimate = IntervalEstimate.OfLimited(bound.Check.Estimate, bound.Check.Bound.Limit.Metric)!;
         bool isLimit = bound.Key is BoundKey.Limits;
-        Figure figure = Figure.Of(estimate, NotationOf(bound, estimate.Value)) with
+        FormattedValue figure = FormattedValue.Of(estimate, NotationOf(bound, estimate.Value)) with
         {
             IsDifference = bound.Than is not null,
         };

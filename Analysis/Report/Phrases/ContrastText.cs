@@ -4,7 +4,7 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using MathNet.Numerics.Distributions;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
@@ -25,15 +25,15 @@ internal static class ContrastText
         Contrast change = AsWorded(contrast);
         return change.Verdict switch
         {
-            Claim.Differs when change.Difference?.Value * change.MeanDifference < 0 => "mixed",
-            Claim.Differs => change.MeanDifference > 0 ? "higher" : "lower",
-            Claim.Undecided => OpenWord(change),
-            Claim.Incomplete => "censored",
-            Claim.Better => "better",
-            Claim.Worse => "worse",
-            Claim.Equivalent => "equivalent",
-            Claim.Identical => "identical",
-            Claim.NotMeasured => "not measured",
+            VerdictKind.Differs when change.Difference?.Value * change.MeanDifference < 0 => "mixed",
+            VerdictKind.Differs => change.MeanDifference > 0 ? "higher" : "lower",
+            VerdictKind.Undecided => OpenWord(change),
+            VerdictKind.Incomplete => "censored",
+            VerdictKind.Better => "better",
+            VerdictKind.Worse => "worse",
+            VerdictKind.Equivalent => "equivalent",
+            VerdictKind.Identical => "identical",
+            VerdictKind.NotMeasured => "not measured",
             _ => throw new ArgumentOutOfRangeException(nameof(contrast)),
         };
     }
@@ -47,7 +47,7 @@ internal static class ContrastText
     }
 
     /// <summary>The same for a set against the baseline.</summary>
-    public static string Verdict(JudgedMetric metric, Judged judged) => judged.IsUnpaired ? Unpaired
+    public static string Verdict(ComparedMetric metric, PairedVerdict judged) => judged.IsUnpaired ? Unpaired
         : judged.IsUntested ? NotTested
         : judged.IsDiluted ? "unequal periods"
         : Verdict(Contrast.WithBaseline(metric, judged));
@@ -55,15 +55,15 @@ internal static class ContrastText
     /// <summary>A worse value stands out as much as a better one, but red is for problems.</summary>
     public static Tone ToneOf(Contrast? contrast) => (contrast is null ? null : AsWorded(contrast))?.Verdict switch
     {
-        Claim.Better => Tone.Good,
-        Claim.Worse => Tone.Strong,
+        VerdictKind.Better => Tone.Good,
+        VerdictKind.Worse => Tone.Strong,
         _ => Tone.Plain,
     };
 
     public static string Called(Contrast contrast) => MetricCatalogue.Named(contrast.Metric).Called;
 
     /// <summary>A difference as a verb phrase, such as <c>raises median finality latency by 0.36 s (12%)</c>.</summary>
-    public static Prose Effect(Contrast contrast, bool hasAmount = true) =>
+    public static RichText Effect(Contrast contrast, bool hasAmount = true) =>
         $"{(IsHigher(contrast) ? "raises" : "lowers")} {Called(contrast)}"
         + (hasAmount && !contrast.IsEndless ? Say($" by {Amount(contrast)}{OnAverage(contrast)}") : "");
 
@@ -73,19 +73,19 @@ internal static class ContrastText
     public static string InTypicalRuns(Contrast contrast) => contrast.IsOfMostRuns ? " in typical runs" : "";
 
     /// <summary>Both sets' values, as in <c>1.83 s vs 0.59 s</c>.</summary>
-    public static Prose Values(Contrast contrast) =>
+    public static RichText Values(Contrast contrast) =>
         contrast.Compared is ({ } set, { } reference) && new MetricFormatter(contrast) is var format
-            ? Say($"{Figure.Of(set, format.Notation)} vs {Figure.Of(reference, format.Notation)}")
+            ? Say($"{FormattedValue.Of(set, format.Notation)} vs {FormattedValue.Of(reference, format.Notation)}")
                 + (format.Absolute.Length > 0 ? " in absolute value" : "")
             : "not measured";
 
     /// <summary>The paired difference, for instance <c>paired +1.20 s, 90% CI 1.10 to 1.31</c>.</summary>
-    public static Prose Gap(Contrast contrast)
+    public static RichText Gap(Contrast contrast)
     {
         MetricFormatter format = new(contrast);
         IntervalEstimate difference = contrast.Difference!;
-        Prose? interval = format.Interval(difference);
-        return difference.Censoring is Bound.InPart || contrast.IsEndless ? "censored"
+        RichText? interval = format.Interval(difference);
+        return difference.Censoring is CensoringKind.InPart || contrast.IsEndless ? "censored"
             : Say($"paired {format.Cell(difference, isSigned: true)}{(interval is null ? "" : Say($", {interval}"))}");
     }
 
@@ -98,7 +98,7 @@ internal static class ContrastText
     /// do, says how common an outcome can be and still be missed with this many seeds.
     /// </summary>
     /// <param name="contrast">The comparison behind the report's conclusion; null for none.</param>
-    public static (string Label, Prose Text) Evidence(Contrast? contrast, int seeds)
+    public static (string Label, RichText Text) Evidence(Contrast? contrast, int seeds)
     {
         if (seeds == 1) return (Seeds, "One seed shows what can happen, but not how often.");
         if (contrast is { IsOfMostRuns: true, IsMeanUnknown: true })
@@ -114,12 +114,12 @@ internal static class ContrastText
             : "";
         int contrary = contrast is null ? 0 : IsHigher(contrast) ? contrast.Lower : contrast.Higher;
         if (contrary == 0 || contrary == contrast!.Pairs)
-            return (Seeds, $"{MetricFormatter.Capitalized(Missed.Text(seeds))}.{means}");
+            return (Seeds, $"{MetricFormatter.Capitalized(ZeroEventBound.Text(seeds))}.{means}");
         return (Seeds, Invariant($"{contrary} of {contrast.Pairs} seeds went the other way ")
             + Say($"{UpperBound(contrary, contrast.Pairs)}.{means}"));
     }
 
-    private static Prose UpperBound(int some, int pairs) =>
+    private static RichText UpperBound(int some, int pairs) =>
         $"(95% upper bound: {MetricFormatter.Percent(Beta.InvCDF(some + 1, pairs - some, Estimate.Confidence))} "
         + "of runs)";
 
@@ -132,17 +132,17 @@ internal static class ContrastText
     private static string OnAverage(Contrast contrast) =>
         contrast.Difference is { Value: 0 } or { Statistic: Statistic.Mean } ? " on average" : "";
 
-    private static Prose Amount(Contrast contrast)
+    private static RichText Amount(Contrast contrast)
     {
         double value = ValueOf(contrast);
         MetricDefinition metric = MetricCatalogue.Named(contrast.Metric);
-        Bound censoring = contrast.Difference?.Censoring ?? Bound.None;
-        Prose step = new MetricFormatter(contrast.Metric, [contrast.SetValue, contrast.ReferenceValue], value)
+        CensoringKind censoring = contrast.Difference?.Censoring ?? CensoringKind.None;
+        RichText step = new MetricFormatter(contrast.Metric, [contrast.SetValue, contrast.ReferenceValue], value)
             .Step(value);
-        if (censoring is Bound.InPart) return $"{step} until the halts";
-        if (censoring is Bound.AtLeast or Bound.AtMost)
-            return $"{(censoring is Bound.AtLeast == value > 0 ? "at least" : "at most")} {step}";
-        bool hasShare = metric is { Criterion.Good: not Good.Zero, Unit: not "share", CountsCases: false }
+        if (censoring is CensoringKind.InPart) return $"{step} until the halts";
+        if (censoring is CensoringKind.AtLeast or CensoringKind.AtMost)
+            return $"{(censoring is CensoringKind.AtLeast == value > 0 ? "at least" : "at most")} {step}";
+        bool hasShare = metric is { Criterion.Good: not PreferredDirection.Zero, Unit: not "share", CountsCases: false }
             && contrast.ReferenceValue > Math.Abs(value) / 10;
         return hasShare ? Say($"{step} ({MetricFormatter.Percent(Math.Abs(value) / contrast.ReferenceValue!.Value)})")
             : step;

@@ -16,28 +16,28 @@ internal static class CountText
     public const string NotDetected = "not detected by the end of the run";
 
     /// <summary>Formats a failure count: <c>mean 0.25; runs with any: 3 of 20 (95% CI 3 to 38%)</c>.</summary>
-    public static string Long(SetFigure figure, RunsWithAny any, MetricDefinition metric) =>
+    public static string Long(SetEstimate figure, RunsWithAny any, MetricDefinition metric) =>
         Invariant($"{Mean(figure, metric)}; runs with any: {AtLeast(any)}{any.Affected} of {any.Runs} ")
         + $"({Interval(any.Share)})";
 
     /// <summary>Formats a failure count for a narrow column: <c>mean 0.25; 3/20 runs</c>.</summary>
-    public static string Short(SetFigure figure, RunsWithAny any, MetricDefinition metric) =>
+    public static string Short(SetEstimate figure, RunsWithAny any, MetricDefinition metric) =>
         Invariant($"{Mean(figure, metric)}; {AtLeast(any)}{any.Affected}/{any.Runs} runs");
 
     /// <summary>A suffix that says how the end of a run censored a failure count; usually empty.</summary>
-    public static string Censoring(SetFigure figure, MetricDefinition metric) =>
+    public static string Censoring(SetEstimate figure, MetricDefinition metric) =>
         (figure.Estimate is { Unfinished: > 0 } mean ? Invariant($"; censored in {mean.Unfinished}") : "")
         + (IsUndetected(figure, metric) ? $"; {NotDetected}{Followed(figure.FollowUp)}" : "");
 
     /// <summary>Table notes on failures that were still undetected when the run ended.</summary>
-    public static IEnumerable<string> UndetectedNotes(IEnumerable<JudgedMetric> metrics) =>
+    public static IEnumerable<string> UndetectedNotes(IEnumerable<ComparedMetric> metrics) =>
         from metric in metrics
         from figure in metric.Others.Select(other => other.Figure).Prepend(metric.Baseline)
         where IsUndetected(figure, metric.Metric)
         select $"{metric.Metric.Name} in {figure.Set}: {NotDetected}{Followed(figure.FollowUp)}";
 
     /// <summary>Formats a difference in failure counts: <c>mean +0.25</c>.</summary>
-    public static string Difference(Estimate difference, MetricDefinition metric) => difference.Bound == Bound.InPart
+    public static string Difference(Estimate difference, MetricDefinition metric) => difference.Bound == CensoringKind.InPart
         ? "unknown"
         : $"mean {difference.ToValueText(metric.Decimals, isDifference: true)}";
 
@@ -60,13 +60,13 @@ internal static class CountText
         return $" (followed for {Notation.Seconds.Range(time.ShortestSeconds, time.LongestSeconds)})";
     }
 
-    private static bool IsUndetected(SetFigure figure, MetricDefinition metric) =>
+    private static bool IsUndetected(SetEstimate figure, MetricDefinition metric) =>
         figure.Any is { Affected: > 0 } && FollowUp.Censors(metric);
 
-    private static string Mean(SetFigure figure, MetricDefinition metric) =>
+    private static string Mean(SetEstimate figure, MetricDefinition metric) =>
         $"mean {figure.Estimate!.ToValueText(metric.Decimals)}";
 
     private static string AtLeast(RunsWithAny any) => any.Censored > 0 ? "≥ " : "";
 
-    private static Prose? Interval(Estimate share) => Figure.Of(share, Notation.FineRate).Interval(UnitAt.Last);
+    private static RichText? Interval(Estimate share) => FormattedValue.Of(share, Notation.FineRate).Interval(UnitAt.Last);
 }

@@ -3,7 +3,7 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
@@ -25,14 +25,14 @@ internal static class KeyMetricText
 
     /// <summary>Whether a set holds its schedule, with the pooled drift of its warning: <c>12% late (mean)</c>.
     /// </summary>
-    public static Prose Schedule(ScenarioResult result, string set, string condition)
+    public static RichText Schedule(ScenarioResult result, string set, string condition)
     {
         Measurement[] runs = RunsOf(result, set, condition);
         if (runs is [{ HasNoSchedule: true }, ..]) return "no schedule";
         double? pooled = ScheduleDrift.Of(runs);
         IntervalEstimate? median = result.Find(ScheduleDrift.Drift.Name, set, condition)?.Estimate;
         string side = Side(pooled ?? runs.Sum(run => run[ScheduleDrift.Drift.Name]));
-        Prose? drift = pooled is { } mean && IsTypical(mean, runs)
+        RichText? drift = pooled is { } mean && IsTypical(mean, runs)
             ? Say($"{MetricFormatter.Percent(Math.Abs(mean))} {side} (mean)")
             : null;
         if (runs.Count(Harm.EndsHalted) is > 0 and var halted)

@@ -4,7 +4,7 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
@@ -20,7 +20,7 @@ internal static class LimitText
             : "");
 
     /// <summary>Names the sets that meet the limits; null if none does, which the decision reports.</summary>
-    public static Prose? Answer(ScenarioResult result, Decision decision)
+    public static RichText? Answer(ScenarioResult result, Decision decision)
     {
         string[] met = [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)];
         if (met.Length == 0) return null;
@@ -38,7 +38,7 @@ internal static class LimitText
     }
 
     /// <summary>Sentences on the sets that are disqualified, or may break a limit.</summary>
-    public static IEnumerable<Prose> Exclusions(ScenarioResult result, IReadOnlyList<PlacedSet> sets)
+    public static IEnumerable<RichText> Exclusions(ScenarioResult result, IReadOnlyList<PlacedSet> sets)
     {
         if (sets.Where(set => set.Place is SetPlace.SealsIncorrectly).Select(set => set.Set).ToArray() is [_, ..] names)
             yield return $"Ruled out by significantly more incorrect seals: {Strings.Capped(names, "and")}.";
@@ -89,7 +89,7 @@ internal static class LimitText
     /// <summary>
     /// Describes a limit breach: <c>400ms breaks |epoch-end-error| ≤ 1 s under slow: 3.2 s (90% CI 2.9 to 3.5).</c>
     /// </summary>
-    public static Prose Sentence(ScenarioResult result, LimitResult limit)
+    public static RichText Sentence(ScenarioResult result, LimitResult limit)
     {
         MetricFormatter format =
             new(limit.Quantity, [limit.Estimate is { Value: 0 } zero ? zero.High : limit.Estimate?.Value]);
@@ -100,7 +100,7 @@ internal static class LimitText
                 : limit.Source?.Warnings is [var flaw, ..] ? flaw.Reason
                 : limit.Estimate is not { } value ? "not measured"
                 : format.Text(value) + (format.Interval(value) is { } interval ? Say($" ({interval})")
-                    : value.Censoring is Bound.None ? "" : " (runs halted or ended first)")) + ".";
+                    : value.Censoring is CensoringKind.None ? "" : " (runs halted or ended first)")) + ".";
     }
 
     /// <summary>The period and the condition of a limit's value.</summary>
@@ -126,7 +126,7 @@ internal static class LimitText
                 + (isShort ? "" : $": {most.InPercent}{Where(most)}");
         }
 
-        Prose[] told = [.. limits.Where(one => one.State == first.State).Select(one =>
+        RichText[] told = [.. limits.Where(one => one.State == first.State).Select(one =>
             (one.Symptoms is [var gravest, ..] ? gravest.Kind.Row().Noun
                 : Say($"{one.Metric} {new MetricFormatter(one.Quantity, [one.Estimate?.Value]).Cell(one.Estimate)}"))
                     + Where(one))];
@@ -135,7 +135,7 @@ internal static class LimitText
                 : string.Join(", ", told));
 
         static string Where(LimitResult limit) =>
-            limit.Condition is JudgedThere.Calm ? "" : $" under {limit.Condition}";
+            limit.Condition is VariantComparison.Calm ? "" : $" under {limit.Condition}";
     }
 
     public static string Cell(SetStanding set, bool isShort) => Cell([.. LimitResult.Of(set)], isShort);

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
@@ -17,29 +17,29 @@ internal static class LoadText
         && result.Samples.Any(sample => sample.Runs.Any(run => run.Health?.Load is not null));
 
     /// <summary>A sentence on the peak lag, the recovery and the losses; null if no lag was measured.</summary>
-    public static Prose? Outcome(Func<MetricDefinition, Bounded?> valueOf)
+    public static RichText? Outcome(Func<MetricDefinition, CensoredValue?> valueOf)
     {
         if (valueOf(PipelineMetrics.SealingLagMax) is not { } lag) return null;
-        List<Prose> parts = [Say($"The sealing lag reaches {new Figure(lag.Value, Counted, lag.Bound)} blocks")];
+        List<RichText> parts = [Say($"The sealing lag reaches {new FormattedValue(lag.Value, Counted, lag.Bound)} blocks")];
         if (valueOf(LoadObserver.RecoveryTime) is { } time) parts.Add(Recovery(time));
         if (valueOf(LossMetrics.Expired) is { Value: > 0 } lost)
         {
             string verb = lost.Value == 1 ? "transaction expires" : "transactions expire";
-            parts.Add(Say($"{new Figure(lost.Value, Counted, lost.Bound)} {verb}"));
+            parts.Add(Say($"{new FormattedValue(lost.Value, Counted, lost.Bound)} {verb}"));
         }
 
         if (valueOf(LossMetrics.Dropped) is { Value: > 0 } dropped)
         {
             string noun = dropped.Value == 1 ? "transaction" : "transactions";
-            parts.Add(Say($"full pools drop {new Figure(dropped.Value, Counted, dropped.Bound)} {noun}"));
+            parts.Add(Say($"full pools drop {new FormattedValue(dropped.Value, Counted, dropped.Bound)} {noun}"));
         }
 
         return parts.Count == 1 ? parts[0] + "." : Join(", ", parts.SkipLast(1)) + ", and " + parts[^1] + ".";
     }
 
-    public static Prose Recovery(Bounded seconds) => seconds switch
+    public static RichText Recovery(CensoredValue seconds) => seconds switch
     {
-        { Bound: not Bound.None } => Say($"the run ends before a recovery is seen"),
+        { Bound: not CensoringKind.None } => Say($"the run ends before a recovery is seen"),
         { Value: 0 } => Say($"no backlog outlasts the burst"),
         _ => Say($"recovery from the burst takes {Notation.Seconds.Text(seconds.Value)}"),
     };

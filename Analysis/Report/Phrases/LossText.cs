@@ -47,11 +47,11 @@ internal static class LossText
         run.ForkedSince is null && run[DivergenceMetrics.ScriptsRefused.Name] > 0;
 
     /// <summary>A lower bound under compression, which shortens the outages in which clients send scripts.</summary>
-    public static Figure CountFailedScripts(Measurement run) => new(
+    public static FormattedValue CountFailedScripts(Measurement run) => new(
         run[DivergenceMetrics.ScriptsRefused.Name]!.Value, Notation.Count,
-        run.Clock is null ? Bound.None : Bound.AtLeast);
+        run.Clock is null ? CensoringKind.None : CensoringKind.AtLeast);
 
-    public static Prose SayScripts(Figure count) => count.Plainly + (count.Value == 1 ? " script" : " scripts");
+    public static RichText SayScripts(FormattedValue count) => count.Plainly + (count.Value == 1 ? " script" : " scripts");
 
     /// <summary>The commonest first.</summary>
     public static LossReason[] Reasons(IEnumerable<TransactionFates> runs) =>

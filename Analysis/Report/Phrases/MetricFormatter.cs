@@ -57,7 +57,7 @@ internal sealed class MetricFormatter
     public string ComparedLabel => Absolute + Label;
 
     /// <summary>The prefix <c>absolute</c> if sets are compared by absolute value; otherwise empty.</summary>
-    public string Absolute => metric.Criterion.Good is Good.Zero ? "absolute " : "";
+    public string Absolute => metric.Criterion.Good is PreferredDirection.Zero ? "absolute " : "";
 
     /// <summary>The axis label, always with the unit.</summary>
     public string Axis => IsShare ? $"{Called} (%)" : IsInName ? Called : $"{Called} ({ShownUnit})";
@@ -92,34 +92,34 @@ internal sealed class MetricFormatter
 
     /// <summary>An estimate among medians. A censored one has no interval.</summary>
     /// <param name="isSigned">Whether it is a difference.</param>
-    public Figure Of(IntervalEstimate estimate, bool isSigned = false) =>
-        Figure.Of(estimate, isSigned ? OfSteps : Notation).WithInterval(estimate.Censoring is Bound.None) with
+    public FormattedValue Of(IntervalEstimate estimate, bool isSigned = false) =>
+        FormattedValue.Of(estimate, isSigned ? OfSteps : Notation).WithInterval(estimate.Censoring is CensoringKind.None) with
         {
             IsDifference = isSigned,
-            IsUnknown = isSigned && (estimate.Censoring is Bound.InPart || estimate.IsEndless),
+            IsUnknown = isSigned && (estimate.Censoring is CensoringKind.InPart || estimate.IsEndless),
             IsMeanPerRun = estimate.Statistic is Statistic.Mean,
         };
 
     public string Number(double value, bool isSigned = false) => Notation.Number(value, isSigned);
 
     /// <summary>A value with its unit, for a sentence.</summary>
-    public Prose Text(double value) => Notation.Text(value);
+    public RichText Text(double value) => Notation.Text(value);
 
     /// <summary>A value with its unit and the sign of its bound.</summary>
-    public Prose Marked(double value, Bound bound, bool hasUnit = true)
+    public RichText Marked(double value, CensoringKind bound, bool hasUnit = true)
     {
-        Figure figure = new(value, Notation, bound);
+        FormattedValue figure = new(value, Notation, bound);
         return figure.Marked(figure.Number + (hasUnit ? Unit : ""));
     }
 
     /// <summary>A possibly censored estimate, for a sentence.</summary>
-    public Prose Text(IntervalEstimate estimate) => Of(estimate).Words;
+    public RichText Text(IntervalEstimate estimate) => Of(estimate).Words;
 
     /// <summary>The size of a difference, for a sentence.</summary>
-    public Prose Step(double difference) => OfSteps.Text(Math.Abs(difference));
+    public RichText Step(double difference) => OfSteps.Text(Math.Abs(difference));
 
     /// <summary>Formats an estimate as a cell, such as <c>≥ 2.88 s</c> or <c>mean 0.25</c>.</summary>
-    public Prose Cell(IntervalEstimate? estimate, bool isSigned = false) =>
+    public RichText Cell(IntervalEstimate? estimate, bool isSigned = false) =>
         estimate is null ? "-" : Of(estimate, isSigned).Cell;
 
     /// <summary>An estimate with digits of its own, for the label of a chart.</summary>
@@ -131,16 +131,16 @@ internal sealed class MetricFormatter
     }
 
     /// <summary>Formats a paired difference and its CI: <c>+0.39 s (0.31 to 0.43)</c>.</summary>
-    public Prose Paired(IntervalEstimate? difference) =>
+    public RichText Paired(IntervalEstimate? difference) =>
         difference is null ? "-" : Of(difference, isSigned: true).Wide;
 
     /// <summary>Formats a CI, such as <c>90% CI 0.31 to 0.43</c>; null without one.</summary>
-    public Prose? Interval(IntervalEstimate estimate) => Of(estimate).Interval();
+    public RichText? Interval(IntervalEstimate estimate) => Of(estimate).Interval();
 
     /// <summary>The phrase that names a condition; empty in a study without conditions.</summary>
     public static string Under(string? condition, ScenarioResult result) =>
         condition is null || (result.Conditions is [var only] && only == condition) ? ""
-        : condition is JudgedThere.Calm ? " in the base case"
+        : condition is VariantComparison.Calm ? " in the base case"
         : result.Conditions.Contains(condition) ? $" under condition '{condition}'"
         : $" under {condition}";
 
@@ -150,8 +150,8 @@ internal sealed class MetricFormatter
     /// latency under a temporary fault also names its period.
     /// </summary>
     public static string Under(string? condition, ScenarioResult result, string metric) =>
-        IsWeighted(result, metric) && condition is JudgedThere.Calm ? ""
-        : result.Conditions is [not JudgedThere.Calm and var only] && Under(condition, result).Length == 0
+        IsWeighted(result, metric) && condition is VariantComparison.Calm ? ""
+        : result.Conditions is [not VariantComparison.Calm and var only] && Under(condition, result).Length == 0
             && metric == WindowMetrics.Downtime.Name ? $" under condition '{only}'"
         : PeriodText.Over(result, metric, condition ?? result.Conditions[0]) + Under(condition, result);
 
@@ -170,25 +170,25 @@ internal sealed class MetricFormatter
         || !(Prepositions.Contains(word) || word is "that" || word.EndsWith("ed", StringComparison.Ordinal)))
         .Last() is [.., not 's', 's'];
 
-    public static string Heading(string condition) => condition is JudgedThere.Calm ? "base case" : condition;
+    public static string Heading(string condition) => condition is VariantComparison.Calm ? "base case" : condition;
 
     public static string Capitalized(string text) => text is ['p', >= '0' and <= '9', ..] or ""
         ? text
         : char.ToUpperInvariant(text[0]) + text[1..];
 
     [OverloadResolutionPriority(-1)]
-    public static Prose Capitalized(Prose text) => text.WithOpening(Capitalized);
+    public static RichText Capitalized(RichText text) => text.WithOpening(Capitalized);
 
     /// <summary>A title as part of a sentence. An abbreviation keeps its capitals.</summary>
     public static string InLowerCase(string text) =>
         text is [var first, >= 'a' and <= 'z', ..] ? char.ToLowerInvariant(first) + text[1..] : text;
 
     /// <summary>A share in percent, with a decimal below 10%.</summary>
-    public static Prose Percent(double share) => Notation.Share.Text(share);
+    public static RichText Percent(double share) => Notation.Share.Text(share);
 
     /// <summary>An estimate of an upgrade study.</summary>
-    public static Figure FigureOf(string metric, IntervalEstimate estimate) =>
-        Figure.Of(estimate, NotationFor(metric, estimate.Value));
+    public static FormattedValue FigureOf(string metric, IntervalEstimate estimate) =>
+        FormattedValue.Of(estimate, NotationFor(metric, estimate.Value));
 
     /// <summary>The notation that suits a value in an upgrade study. Its cells have their unit.</summary>
     private static Notation NotationFor(string metric, double value)

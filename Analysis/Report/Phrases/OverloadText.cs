@@ -25,18 +25,18 @@ internal static class OverloadText
     }
 
     /// <summary>For instance <c>9.2 chunks per second reached it, and its capacity is 8.3</c>.</summary>
-    public static Prose Rates(Overload one)
+    public static RichText Rates(Overload one)
     {
         // The capacity needs two significant digits, and the excess load one.
         double finest = Math.Min(one.Capacity / 10, one.Offered - one.Capacity);
         var rate = Notation.WithDecimals((int)Math.Clamp(-Math.Floor(Math.Log10(finest)), 0, MostDecimals), "");
-        (Prose capacity, Prose offered) = (rate.Text(one.Capacity), rate.Text(one.Offered));
+        (RichText capacity, RichText offered) = (rate.Text(one.Capacity), rate.Text(one.Offered));
         // A faster uplink would let the network send more.
         if (one.Stage is LoadedStage.Gossip) return $"nodes need at least {offered} Mbit/s, and have {capacity}";
         return $"{offered} {NameOf(one.Unit)} per second reached it, and its capacity is {capacity}";
     }
 
-    public static Prose Capacity(Overload one) =>
+    public static RichText Capacity(Overload one) =>
         $"{Notation.TwoDigits("", 1).Text(one.Capacity)} {NameOf(one.Unit)}/s";
 
     /// <summary>A sentence on what occupies the verifiers' workers, after a space; empty for other stages.</summary>

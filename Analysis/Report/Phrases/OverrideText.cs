@@ -10,7 +10,7 @@ internal static class OverrideText
 
     public const int MostNamed = 4;
 
-    public static Prose Say(IEnumerable<CancelledOverride> all) => string.Concat(
+    public static RichText Say(IEnumerable<CancelledOverride> all) => string.Concat(
         from one in all
         group one.Set by (one.Variant, one.Keys) into sets
         group $"'{sets.Key.Variant}'" by (Sets: Named(sets), sets.Key.Keys) into variants

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
@@ -10,28 +10,28 @@ namespace FlowSim.Analysis.Report;
 internal static class RecoveryText
 {
     /// <summary>The table rows on recoveries; none if the study has no recovery runbook.</summary>
-    public static IEnumerable<(string Label, Func<DivergenceArm, Prose> Cell)> Rows(IEnumerable<DivergenceArm> arms) =>
+    public static IEnumerable<(string Label, Func<DivergenceArm, RichText> Cell)> Rows(IEnumerable<DivergenceArm> arms) =>
         Figures(arms).Select(figure => ($"runs: {figure.Heading}",
-            new Func<DivergenceArm, Prose>(arm => arm.Recovery is { } recovery ? figure.Cell(recovery) : "-")));
+            new Func<DivergenceArm, RichText>(arm => arm.Recovery is { } recovery ? figure.Cell(recovery) : "-")));
 
     /// <summary>The downtime sentence of a single-arm study; null without a recovery runbook. Problems counts the
     /// outages.</summary>
-    public static Prose? Answer(DivergenceResult result) => result.Arms is [{ Recovery: { } only } arm]
+    public static RichText? Answer(DivergenceResult result) => result.Arms is [{ Recovery: { } only } arm]
         ? Say($"Sealing was down for {MeanDowntime(only)}")
             + (arm.Runs > 1 ? $" per {result.CountedPer} on average" : "")
             + (arm.Condition is { } variant ? $" under '{variant}'." : ".") + Repairs(arm)
         : null;
 
     /// <summary>That downtime for Results, unless it has a column there.</summary>
-    public static Prose[] Values(ScenarioResult result)
+    public static RichText[] Values(ScenarioResult result)
     {
         if (result.Divergence?.Arms is not [{ Recovery: { } only }]) return [];
         bool hasColumn = Decides(result) && result is { Subject: AnswerSubject.Risk, HaltRisk: null };
         return hasColumn ? [] : [Say($"Mean downtime: {MeanDowntime(only)}.")];
     }
 
-    private static Figure MeanDowntime(ArmRecovery arm) =>
-        Figure.Duration(arm.MeanDowntime) with { Notation = Notation.Downtime };
+    private static FormattedValue MeanDowntime(ArmRecovery arm) =>
+        FormattedValue.Duration(arm.MeanDowntime) with { Notation = Notation.Downtime };
 
     private static string Repairs(DivergenceArm arm)
     {
@@ -48,17 +48,17 @@ internal static class RecoveryText
         : [];
 
     /// <summary>The mean outage, as in <c>down for 52 min on average</c>; null without an outage.</summary>
-    public static Prose? Outages(ArmRecovery? recovery) => recovery?.MeanOutage is { } mean
-        ? Say($"down for {Figure.Duration(mean)}{(recovery.Outages.Count > 1 ? " on average" : "")}")
+    public static RichText? Outages(ArmRecovery? recovery) => recovery?.MeanOutage is { } mean
+        ? Say($"down for {FormattedValue.Duration(mean)}{(recovery.Outages.Count > 1 ? " on average" : "")}")
         : null;
 
-    public static IEnumerable<(string Heading, Func<ArmRecovery, Prose> Cell)> Figures(
+    public static IEnumerable<(string Heading, Func<ArmRecovery, RichText> Cell)> Figures(
         IEnumerable<DivergenceArm> arms)
     {
         ArmRecovery[] all = [.. arms.Select(arm => arm.Recovery).OfType<ArmRecovery>()];
         if (all.Any(one => one.Outages.Count > 0))
-            yield return ("mean outage", one => one.MeanOutage is { } mean ? Figure.Duration(mean).Words : "-");
-        if (all.Length > 0) yield return ("mean downtime", one => Figure.Duration(one.MeanDowntime).Words);
+            yield return ("mean outage", one => one.MeanOutage is { } mean ? FormattedValue.Duration(mean).Words : "-");
+        if (all.Length > 0) yield return ("mean downtime", one => FormattedValue.Duration(one.MeanDowntime).Words);
         if (all.Any(one => one.RepairedNodes > 0))
             yield return ("nodes repaired", one => Invariant($"{one.RepairedNodes}"));
         if (all.Any(one => one.Outages.Count > 0)) yield return ("sporked", one => Of(one.Sporks, one));

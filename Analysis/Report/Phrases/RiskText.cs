@@ -18,13 +18,13 @@ internal static class RiskText
         [from, .. Labelled.Where(time => time >= 3 * from && 3 * time <= until), until];
 
     /// <summary>A risk with two significant digits, which never reads as impossible or certain.</summary>
-    public static Prose Percent(double risk) => risk > 0.99 ? "over 99%" : Notation.Computed.Text(risk);
+    public static RichText Percent(double risk) => risk > 0.99 ? "over 99%" : Notation.Computed.Text(risk);
 
     /// <summary>What a mark stands for.</summary>
     public static string Story(RiskCurve curve, RiskBin bin) =>
         Invariant($"{(bin.Censored > 0 ? "At least " : "")}{bin.Diverged.Events} of ")
         + $"{Strings.Count(bin.Diverged.Total, "exposed start")} diverged, at a median of "
-        + $"{ExposureFigures.Time(bin.SecondsBehind)} behind. The formula gives "
+        + $"{ExposureValues.Time(bin.SecondsBehind)} behind. The formula gives "
         + $"{Percent(curve.At(bin.SecondsBehind))} there, with "
         + $"{Notation.ChunkRate.Text(curve.ChunksPerSecond)}.";
 }

@@ -20,7 +20,7 @@ internal static class SymptomLabel
     /// <summary>The symptoms of the runs behind an estimate. A weighted sum has those of several conditions.</summary>
     public static string Behind(ScenarioResult result, string metric, string set, string condition)
     {
-        if (condition is not JudgedThere.Calm || !MetricFormatter.IsWeighted(result, metric))
+        if (condition is not VariantComparison.Calm || !MetricFormatter.IsWeighted(result, metric))
             return In(result, set, condition);
         return Of(result.SymptomsOf(set)
             .Where(one => result.Downtime!.Chances.Any(chance => IsIn(result, one, chance.Condition))));

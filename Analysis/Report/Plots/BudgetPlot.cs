@@ -3,7 +3,7 @@ using ScottPlot;
 namespace FlowSim.Analysis.Report.Plots;
 
 /// <summary>The time to seal by stage: a stacked bar per set, above a key to its numbered segments.</summary>
-internal sealed record BudgetPlot(StageChart Chart) : ChartPicture
+internal sealed record BudgetPlot(StageChart Chart) : ChartImage
 {
     private const double BarHeight = 72, Row = 36, Swatch = 44, Column = (Width - 2 * Edge) / 2;
 

@@ -30,7 +30,7 @@ internal sealed class CaptionedPlot(Plot plot, int height, IReadOnlyList<string>
     {
         float zoom = Math.Min(1, MostPixels / Height);
         using var surface = SKSurface.Create(new SKImageInfo(
-            (int)Math.Ceiling(zoom * Picture.Width), (int)(zoom * Height), SKColorType.Rgba8888, SKAlphaType.Premul));
+            (int)Math.Ceiling(zoom * PlotImage.Width), (int)(zoom * Height), SKColorType.Rgba8888, SKAlphaType.Premul));
         surface.Canvas.Scale(zoom);
         Render(surface.Canvas);
         using SKPixmap pixels = surface.PeekPixels();
@@ -42,13 +42,13 @@ internal sealed class CaptionedPlot(Plot plot, int height, IReadOnlyList<string>
     {
         using MemoryStream stream = new();
         // ScottPlot repeats a plot's first rendering, which would double the SVG.
-        using (SKNoDrawCanvas trial = new(Picture.Width, Height)) Render(trial);
-        using (SKCanvas canvas = SKSvgCanvas.Create(new SKRect(0, 0, Picture.Width, Height), stream)) Render(canvas);
+        using (SKNoDrawCanvas trial = new(PlotImage.Width, Height)) Render(trial);
+        using (SKCanvas canvas = SKSvgCanvas.Create(new SKRect(0, 0, PlotImage.Width, Height), stream)) Render(canvas);
         return Encoding.UTF8.GetString(stream.ToArray());
     }
 
     private static IEnumerable<(string, float)> LinesOf(string text, float size) =>
-        PlotCanvas.Wrap(text, (Picture.Width - 2 * Edge) * PlotCanvas.TextSize / size).Select(line => (line, size));
+        PlotCanvas.Wrap(text, (PlotImage.Width - 2 * Edge) * PlotCanvas.TextSize / size).Select(line => (line, size));
 
     private static int HeightOf((string Text, float Size)[] lines) =>
         lines is [] ? 0 : Edge + (int)lines.Sum(line => Leading * line.Size);
@@ -66,11 +66,11 @@ internal sealed class CaptionedPlot(Plot plot, int height, IReadOnlyList<string>
     private void Render(SKCanvas canvas)
     {
         using SKPaint paper = new() { Color = SKColors.White };
-        canvas.DrawRect(0, 0, Picture.Width, Height, paper);
+        canvas.DrawRect(0, 0, PlotImage.Width, Height, paper);
         int top = HeightOf(above);
         Write(canvas, above, Edge / 2f);
         plot.RenderManager.ClearCanvasBeforeEachRender = false;
-        plot.Render(canvas, new PixelRect(0, Picture.Width, top + height, top));
+        plot.Render(canvas, new PixelRect(0, PlotImage.Width, top + height, top));
         Write(canvas, below, top + height);
     }
 }

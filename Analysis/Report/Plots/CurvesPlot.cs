@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Report.Plots;
 
 /// <summary>Metrics against a sweep's first factor, with a panel for each facet.</summary>
 /// <param name="Charts">At least one. They have the same levels.</param>
-internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartPicture
+internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
 {
     /// <summary>The problems that the marks refer to by their numbers.</summary>
     private readonly string[] problems = [.. Charts.SelectMany(chart => chart.Facets).SelectMany(facet => facet.Marks)

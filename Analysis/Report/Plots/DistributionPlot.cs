@@ -3,7 +3,7 @@ using FlowSim.Analysis.Report.Page;
 namespace FlowSim.Analysis.Report.Plots;
 
 /// <summary>Cumulative distributions of the finality latency.</summary>
-internal sealed record DistributionPlot(Distribution Chart) : ChartPicture
+internal sealed record DistributionPlot(Distribution Chart) : ChartImage
 {
     internal override IEnumerable<string> Footnotes =>
     [

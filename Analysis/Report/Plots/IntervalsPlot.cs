@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Report.Plots;
 
 /// <summary>Rows of estimates. Facets with the same axis share it, and axes with the same rows stand side by side.
 /// </summary>
-internal sealed record IntervalsPlot(Intervals Chart) : ChartPicture
+internal sealed record IntervalsPlot(Intervals Chart) : ChartImage
 {
     private const int MostColumns = 3;
     private const double MostLabel = 400, MostBadge = 440, MostText = 230, LeastRow = 46;

@@ -4,7 +4,7 @@ using ScottPlot;
 namespace FlowSim.Analysis.Report.Plots;
 
 /// <summary>A heat map in which darker cells meet the outcome less often. Each cell also prints its figures.</summary>
-internal sealed record MapPlot(Map Chart) : ChartPicture
+internal sealed record MapPlot(Map Chart) : ChartImage
 {
     internal override IEnumerable<string> Footnotes =>
     [

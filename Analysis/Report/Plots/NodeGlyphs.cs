@@ -83,7 +83,7 @@ internal sealed class NodeGlyphs(PlotCanvas canvas, string[] images)
         void Key(string name, Action<double> draw)
         {
             double width = Size + 8 + EmbeddedFont.WidthOf(name, textSize);
-            if (x > left && x + width > Picture.Width - left) (x, y) = (left, y + 1.4 * Size);
+            if (x > left && x + width > PlotImage.Width - left) (x, y) = (left, y + 1.4 * Size);
             draw(x + Size / 2);
             canvas.Write(name, x + Size + 8, y, Alignment.MiddleLeft, textSize, Soft);
             x += width + 26;

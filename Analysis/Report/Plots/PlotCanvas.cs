@@ -55,7 +55,7 @@ internal sealed class PlotCanvas(Plot plot)
         int height = draw(new PlotCanvas(plot));
         plot.Layout.Frameless();
         plot.HideGrid();
-        plot.Axes.SetLimits(0, Picture.Width, -height, 0);
+        plot.Axes.SetLimits(0, PlotImage.Width, -height, 0);
         return plot;
     }
 

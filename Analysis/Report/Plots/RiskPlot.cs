@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Report.Plots;
 
 /// <summary>The risk of an exposed start against how far the node is behind: the formula, and the simulated starts.
 /// </summary>
-internal sealed record RiskPlot(RiskChart Chart) : ChartPicture
+internal sealed record RiskPlot(RiskChart Chart) : ChartImage
 {
     private const double Rug = 18;
 

@@ -7,7 +7,7 @@ using static FlowSim.Analysis.Report.Plots.NodeGlyphs;
 namespace FlowSim.Analysis.Report.Plots;
 
 /// <summary>One run on a slide: all nodes before, at and after its key event, above the chain's progress.</summary>
-internal sealed record RunPlot(PlayedRun Played) : Picture
+internal sealed record RunPlot(PlayedRun Played) : PlotImage
 {
     private const double Edge = 36, Left = 196, Gap = 36, GridHeight = 340, ChartHeight = 200, RoleGap = 9;
 
@@ -20,17 +20,17 @@ internal sealed record RunPlot(PlayedRun Played) : Picture
     public override int Height => PlotCanvas.HeightOf(Draw);
 
     /// <summary>The key chapter, with the most important earlier one and the last one, unless they are close.</summary>
-    internal Chapter[] Moments
+    internal StoryEvent[] Moments
     {
         get
         {
-            (Chapter key, IReadOnlyList<Chapter> all) = (Played.Story!.KeyChapter, Played.Story.Chapters);
+            (StoryEvent key, IReadOnlyList<StoryEvent> all) = (Played.Story!.KeyChapter, Played.Story.Chapters);
             SimDuration apart = (Played.End - SimTime.Zero).Times(1, 30);
             return [.. new[]
             {
                 all.Where(one => one.ShownAt + apart < key.ShownAt).Reverse().MinBy(one => one.Kind), key,
                 all.LastOrDefault(one => one.ShownAt > key.ShownAt + apart),
-            }.OfType<Chapter>()];
+            }.OfType<StoryEvent>()];
         }
     }
 
@@ -75,7 +75,7 @@ internal sealed record RunPlot(PlayedRun Played) : Picture
     /// <summary>Draws the nodes at each moment, and returns where the captions end.</summary>
     private double Panels(PlotCanvas canvas, NodeGlyphs glyphs, double top)
     {
-        Chapter[] moments = Moments;
+        StoryEvent[] moments = Moments;
         double width = (Width - Left - Edge + Gap) / moments.Length - Gap, size = 44;
         Role[] roles = [.. PlayedRun.Roles.Where(role => Played.Nodes.Any(node => node.Role == role))];
         PartitionPeriod?[] cuts =
@@ -84,7 +84,7 @@ internal sealed record RunPlot(PlayedRun Played) : Picture
             size--;
         double first = top + (cuts.Any(cut => cut is not null) ? 50 : 26);
         double last = first + roles.Sum(HeightOf), end = last;
-        foreach ((int i, Chapter moment) in moments.Index())
+        foreach ((int i, StoryEvent moment) in moments.Index())
         {
             double left = Left + i * (width + Gap), y = first;
             Badge(canvas, i, left + 14, top);
@@ -127,7 +127,7 @@ internal sealed record RunPlot(PlayedRun Played) : Picture
     private IEnumerable<int> Members(Role role, PartitionPeriod? cut, int side) => Enumerable
         .Range(0, Played.Nodes.Count).Where(node => Played.Nodes[node].Role == role && (cut?.Sides[node] ?? 0) == side);
 
-    private void Cells(NodeGlyphs glyphs, Chapter moment, double size, (int Node, double X, double Y)[] cells)
+    private void Cells(NodeGlyphs glyphs, StoryEvent moment, double size, (int Node, double X, double Y)[] cells)
     {
         long leader = Played.Course!.Leaders.At(moment.ShownAt);
         foreach ((int node, double x, double y) in cells.OrderBy(cell => cell.Node == leader))

@@ -4,7 +4,7 @@ using ScottPlot;
 namespace FlowSim.Analysis.Report.Plots;
 
 /// <summary>The criteria that each strategy meets. A cell is shaded as met or missed, and says so in words.</summary>
-internal sealed record ScoresPlot(Heatmap Chart) : ChartPicture
+internal sealed record ScoresPlot(Heatmap Chart) : ChartImage
 {
     private const double MostLabel = 460;
 

@@ -4,7 +4,7 @@ using ScottPlot;
 namespace FlowSim.Analysis.Report.Plots;
 
 /// <summary>A square for each set and seed, above the heights that one diverged node executed.</summary>
-internal sealed record SeedsPlot(DivergencePicture Chart) : ChartPicture
+internal sealed record SeedsPlot(DivergencePicture Chart) : ChartImage
 {
     private const double Row = 42, PaneHeight = 460, MostLabel = 420, MostText = 480;
 

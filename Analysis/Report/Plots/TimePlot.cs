@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Report.Plots;
 
 /// <summary>Directly labelled lines over time.</summary>
 /// <param name="Charts">They stand one below the other.</param>
-internal sealed record TimePlot(string Title, params IReadOnlyList<TimeChart> Charts) : ChartPicture
+internal sealed record TimePlot(string Title, params IReadOnlyList<TimeChart> Charts) : ChartImage
 {
     /// <summary>The height of a row of periods.</summary>
     public const double Strip = Line + 6;

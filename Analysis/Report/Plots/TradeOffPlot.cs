@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report.Plots;
 
 /// <summary>A panel for each pair of metrics and each condition. What a point cannot show is listed below it.</summary>
 /// <param name="Charts">At least one.</param>
-internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartPicture
+internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartImage
 {
     /// <summary>If the sets' names have more letters in all, they would hide the points, which get numbers.</summary>
     private const int MostLetters = 130;

@@ -27,7 +27,7 @@ internal sealed class BoundaryPause(RunSpec spec, RecordedTimeline timeline, Dis
         }
     }
 
-    private bool IsDrained => timeline.Events.Any(one => one.Kind is LandmarkKind.Draining
+    private bool IsDrained => timeline.Events.Any(one => one.Kind is TimelineEventKind.Draining
         && one.At <= pause.During.Until && (DrainStep)one.Value is DrainStep.Stopped or DrainStep.Paused);
 
     private bool VerifiersLead => IsDrained && FirstSwitch(Role.Verification) is { } first
@@ -38,7 +38,7 @@ internal sealed class BoundaryPause(RunSpec spec, RecordedTimeline timeline, Dis
     /// <summary>The starts within the pause at which a role's nodes have another image than before.</summary>
     private IEnumerable<TimelineEvent> Switches(Role role) =>
         from start in timeline.Events
-        where start.Kind is LandmarkKind.Runs && spec.Nodes[start.Node].Role == role
+        where start.Kind is TimelineEventKind.Runs && spec.Nodes[start.Node].Role == role
         group start by start.Node into starts
         from pair in starts.Zip(starts.Skip(1))
         where pair.First.Value != pair.Second.Value

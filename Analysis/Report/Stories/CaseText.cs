@@ -44,8 +44,8 @@ internal sealed class CaseText(RunSpec spec, Measurement run)
     public string? RefusedStart(string node, RecordedTimeline timeline)
     {
         TimelineEvent last = timeline.Events.LastOrDefault(one =>
-            one.Kind is LandmarkKind.Started or LandmarkKind.RefusedToStart && spec.Nodes[one.Node].Name == node);
-        if (last.Kind is not LandmarkKind.RefusedToStart) return null;
+            one.Kind is TimelineEventKind.Started or TimelineEventKind.RefusedToStart && spec.Nodes[one.Node].Name == node);
+        if (last.Kind is not TimelineEventKind.RefusedToStart) return null;
         DivergenceCase? refused = run.Divergence!.NextStarts.FirstOrDefault(one => one.Node == node);
         return refused is null ? null : $"{refused.Kind.Traits().OfOne} image {refused.Image}";
     }

@@ -12,18 +12,18 @@ internal sealed record EventSeries(string Plural, int Most = 3, bool IsPartial =
     public static readonly EventSeries Unique = new("events", int.MaxValue);
 
     /// <summary>The chapters that belong to a series, with the repeats of each merged.</summary>
-    public static IEnumerable<Chapter> Merged(IEnumerable<Chapter> chapters, StoryWords words) => chapters
+    public static IEnumerable<StoryEvent> Merged(IEnumerable<StoryEvent> chapters, StoryWords words) => chapters
         .Where(one => one.Series is not null).OrderBy(one => one.At).GroupBy(one => one.Series!)
         .SelectMany(same => same.Key.Rows(same, words));
 
     /// <summary>Tells the most important events, each with its end, and counts the others.</summary>
-    private IEnumerable<Chapter> Rows(IEnumerable<Chapter> chapters, StoryWords words)
+    private IEnumerable<StoryEvent> Rows(IEnumerable<StoryEvent> chapters, StoryWords words)
     {
         var events = chapters.GroupBy(one => one.Episode ?? one).OrderBy(same => same.First().Kind).ToArray();
         if (events.Length <= Most) return chapters;
         SimTime[] others = [.. events.Skip(Most - 1).Select(same => same.First().At).Order()];
         string text = IsPartial ? Invariant($"There are at least {others.Length} more {Plural}.")
             : Invariant($"There are {others.Length} more {Plural}, the last at {words.Time(others[^1])}.");
-        return events.Take(Most - 1).SelectMany(same => same).Append(new Chapter(others[0], ChapterKind.Detail, text));
+        return events.Take(Most - 1).SelectMany(same => same).Append(new StoryEvent(others[0], StoryEventKind.Detail, text));
     }
 }

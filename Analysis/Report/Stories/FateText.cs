@@ -32,8 +32,8 @@ internal sealed class FateText
     /// <summary>Whether it leaves out the times, and speaks of nodes in the plural.</summary>
     private bool IsGeneral { get; init; }
 
-    private Prose Predicate =>
-        Joined(((Prose?[])[IsGeneral ? null : Return(), End(), Switch()]).OfType<Prose>(), "and");
+    private RichText Predicate =>
+        Joined(((RichText?[])[IsGeneral ? null : Return(), End(), Switch()]).OfType<RichText>(), "and");
 
     private string Were => Most == 1 && !IsGeneral ? "was" : "were";
 
@@ -64,17 +64,17 @@ internal sealed class FateText
     public FateText WithoutTimes() => new(all) { IsGeneral = true };
 
     /// <summary>How long some nodes took to catch up, after a space; empty without a time.</summary>
-    public static Prose CatchUp(double[] seconds)
+    public static RichText CatchUp(double[] seconds)
     {
         if (seconds is []) return "";
         if (seconds.Max() < 1) return " at once";
-        Figure longest = Figure.Duration(seconds.Max());
-        bool areAlike = Figure.Duration(seconds.Min()).Words.Equals(longest.Words);
-        return Prose.Say($" {(areAlike ? "in" : "within")} {longest}");
+        FormattedValue longest = FormattedValue.Duration(seconds.Max());
+        bool areAlike = FormattedValue.Duration(seconds.Min()).Words.Equals(longest.Words);
+        return RichText.Say($" {(areAlike ? "in" : "within")} {longest}");
     }
 
     /// <summary>A clause that begins with the nodes.</summary>
-    public Prose Clause() => Subject() + " " + Predicate;
+    public RichText Clause() => Subject() + " " + Predicate;
 
     private static (FateEnding, FateKind, bool, bool, bool) KeyOf(NodeFate fate) =>
         (fate.Ending, fate.Kind, fate.IsRandom, fate.BackAt is not null, fate.SwitchedAt is not null);
@@ -106,7 +106,7 @@ internal sealed class FateText
 
     /// <summary>Random events have no time to tell, and a node that follows the chain from the start has no return. One
     /// that diverged while it awaited its operator did not do so by returning.</summary>
-    private Prose? Return()
+    private RichText? Return()
     {
         if (First.IsRandom || !(First.BackAt > SimTime.Zero)) return null;
         if (all.Any(own => own.Fate.EndedAt < own.Fate.BackAt)) return null;
@@ -120,7 +120,7 @@ internal sealed class FateText
         return verb + When(fate => fate.BackAt);
     }
 
-    private Prose? End() => First switch
+    private RichText? End() => First switch
     {
         { Ending: FateEnding.CaughtUp, Kind: FateKind.Joining } when First.BackAt == SimTime.Zero => null,
         { Ending: FateEnding.CaughtUp } => "caught up" + CatchUp(IsGeneral ? [] : CatchUpTimes),
@@ -137,7 +137,7 @@ internal sealed class FateText
         _ => null,
     };
 
-    private Prose? Switch() => First switch
+    private RichText? Switch() => First switch
     {
         { Kind: FateKind.Joining, SwitchedAt: null } => "did not join",
         { SwitchedAt: null } => null,

@@ -25,9 +25,9 @@ internal static class InjectedOutages
         foreach (TimelineEvent entry in ofNode)
         {
             isExplained |= EndsProcess(entry.Kind);
-            if (entry.Kind is LandmarkKind.Stopped && !isExplained) stop = entry;
-            if (entry.Kind is LandmarkKind.Restored && entry.At == stop?.At) stop = null;
-            if (entry.Kind is not LandmarkKind.Started) continue;
+            if (entry.Kind is TimelineEventKind.Stopped && !isExplained) stop = entry;
+            if (entry.Kind is TimelineEventKind.Restored && entry.At == stop?.At) stop = null;
+            if (entry.Kind is not TimelineEventKind.Started) continue;
             if (stop is { } ended && entry.At + Rounding >= ended.At + lasting) yield return ended;
             (stop, isExplained) = (null, false);
         }
@@ -37,8 +37,8 @@ internal static class InjectedOutages
 
     private static SimDuration Rounding => SimDuration.FromMilliseconds(1);
 
-    private static bool EndsProcess(LandmarkKind kind) => kind is LandmarkKind.Ending or LandmarkKind.StoppedAtBoundary
-        or LandmarkKind.OutsideVersionRange or LandmarkKind.UnsupportedVersion or LandmarkKind.ChunkCrashed
-        or LandmarkKind.Diverged or LandmarkKind.ExecutionFork or LandmarkKind.RefusedToStart
-        or LandmarkKind.NotInSnapshot or LandmarkKind.BeaconKeyMissing or LandmarkKind.NoLongerMember;
+    private static bool EndsProcess(TimelineEventKind kind) => kind is TimelineEventKind.Ending or TimelineEventKind.StoppedAtBoundary
+        or TimelineEventKind.OutsideVersionRange or TimelineEventKind.UnsupportedVersion or TimelineEventKind.ChunkCrashed
+        or TimelineEventKind.Diverged or TimelineEventKind.ExecutionFork or TimelineEventKind.RefusedToStart
+        or TimelineEventKind.NotInSnapshot or TimelineEventKind.BeaconKeyMissing or TimelineEventKind.NoLongerMember;
 }

@@ -54,18 +54,18 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
         string[] images) =>
         timeline.Events.Select(one => (one.Kind, new Change(spec.Nodes[one.Node].Name, one.At)) switch
         {
-            (LandmarkKind.Started, var change) => change with { Clears = NodeFlags.Offline },
-            (LandmarkKind.Stopped, var change) => change with { Sets = NodeFlags.Offline },
-            (LandmarkKind.Runs, var change) => change with
+            (TimelineEventKind.Started, var change) => change with { Clears = NodeFlags.Offline },
+            (TimelineEventKind.Stopped, var change) => change with { Sets = NodeFlags.Offline },
+            (TimelineEventKind.Runs, var change) => change with
             {
                 Image = Array.IndexOf(images, spec.Upgrade!.Images[(int)one.Value].Name),
             },
-            (LandmarkKind.FellBehind, var change) => change with { Sets = NodeFlags.CatchingUp },
-            (LandmarkKind.CaughtUp, var change) => change with { Clears = NodeFlags.CatchingUp },
-            (LandmarkKind.NotYetMember, var change) => change with { Sets = NodeFlags.NotYetMember },
-            (LandmarkKind.NoLongerMember, var change) => change with { Sets = NodeFlags.NoLongerMember },
-            (LandmarkKind.Member, var change) => change with { Clears = Outside },
-            (LandmarkKind.Diverged, var change) when run.Upgrade is null => change with { Sets = NodeFlags.Diverged },
+            (TimelineEventKind.FellBehind, var change) => change with { Sets = NodeFlags.CatchingUp },
+            (TimelineEventKind.CaughtUp, var change) => change with { Clears = NodeFlags.CatchingUp },
+            (TimelineEventKind.NotYetMember, var change) => change with { Sets = NodeFlags.NotYetMember },
+            (TimelineEventKind.NoLongerMember, var change) => change with { Sets = NodeFlags.NoLongerMember },
+            (TimelineEventKind.Member, var change) => change with { Clears = Outside },
+            (TimelineEventKind.Diverged, var change) when run.Upgrade is null => change with { Sets = NodeFlags.Diverged },
             _ => null,
         }).OfType<Change>().Concat(Periods(NodeFlags.Paused, Drained(spec, timeline).Concat(
             from fault in spec.NodeFaults
@@ -77,9 +77,9 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
     /// <summary>The times for which execution nodes wait at a manual stop, or with execution paused.</summary>
     private static IEnumerable<(string, Outage)> Drained(RunSpec spec, RecordedTimeline timeline) =>
         from stop in timeline.Events
-        where stop.Kind is LandmarkKind.Draining && (DrainStep)stop.Value is DrainStep.Stopped or DrainStep.Paused
+        where stop.Kind is TimelineEventKind.Draining && (DrainStep)stop.Value is DrainStep.Stopped or DrainStep.Paused
         select (spec.Nodes[stop.Node].Name, new Outage(stop.At, timeline.Events
-            .Where(one => one.Kind is LandmarkKind.Stopped && one.Node == stop.Node && one.At > stop.At)
+            .Where(one => one.Kind is TimelineEventKind.Stopped && one.Node == stop.Node && one.At > stop.At)
             .Min(one => (SimTime?)one.At)));
 
     private static IEnumerable<Change> Processes(Measurement run, string[] images)

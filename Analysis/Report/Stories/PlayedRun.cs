@@ -15,7 +15,7 @@ internal sealed class PlayedRun
     {
         (Run, Course) = (run, spec is null ? null : RecordedTimeline.Of(run.Course));
         Clock = RunClock.Of(run);
-        IEnumerable<string> started = (Course?.Events ?? []).Where(one => one.Kind is LandmarkKind.Runs)
+        IEnumerable<string> started = (Course?.Events ?? []).Where(one => one.Kind is TimelineEventKind.Runs)
             .Select(one => spec!.Upgrade!.Images[(int)one.Value].Name);
         Images = [.. run.Starts.Select(start => start.Image).Union(started)];
         Nodes = NodeTrack.Of(run, spec, Course, Images);
@@ -56,14 +56,14 @@ internal sealed class PlayedRun
     public SimTime End => Course?.EndedAt ?? Run.Upgrade?.End ?? SimTime.Zero;
 
     /// <summary>The stalls of each stage. Only an upgrade's record also has the periods of recovery.</summary>
-    public IReadOnlyList<LayerCourse> Layers => Run.Upgrade?.Layers ?? (Course is null ? [] :
+    public IReadOnlyList<StageTimeline> Layers => Run.Upgrade?.Layers ?? (Course is null ? [] :
     [
         .. new[] { ("finality", Course.Finalized), ("execution", Course.Executed), ("sealing", Course.Sealed) }
-            .Take(HasPipeline ? 3 : 1).Select(one => new LayerCourse(one.Item1, [.. one.Item2.Stalls(End)], [])),
+            .Take(HasPipeline ? 3 : 1).Select(one => new StageTimeline(one.Item1, [.. one.Item2.Stalls(End)], [])),
     ]);
 
     public IEnumerable<SimTime> Switchovers =>
-        Course?.Events.Where(one => one.Kind is LandmarkKind.Switchover).Select(one => one.At)
+        Course?.Events.Where(one => one.Kind is TimelineEventKind.Switchover).Select(one => one.At)
             ?? Run.Divergence?.Switchovers ?? [];
 
     /// <summary>The epochs and their phases, in order.</summary>
@@ -74,8 +74,8 @@ internal sealed class PlayedRun
         List<EpochPeriod> all = [new(SimTime.Zero, 0, null)];
         foreach (TimelineEvent one in Course.Events)
         {
-            if (one.Kind is LandmarkKind.Epoch) all.Add(new EpochPeriod(one.At, (ulong)one.Value, null));
-            if (one.Kind is not LandmarkKind.Phase) continue;
+            if (one.Kind is TimelineEventKind.Epoch) all.Add(new EpochPeriod(one.At, (ulong)one.Value, null));
+            if (one.Kind is not TimelineEventKind.Phase) continue;
             if (all[^1].Phase is not null) all.Add(all[^1] with { From = one.At });
             all[^1] = all[^1] with { Phase = (EpochPhase)one.Value };
         }

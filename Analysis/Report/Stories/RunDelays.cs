@@ -24,24 +24,24 @@ internal static class RunDelays
             yield return new(nameof(LongestWaits), wait.Value, $"time to seal reached {wait}");
         if (run[TransactionHarm.Slow.Name] is > 0 and double slow)
             yield return new(TransactionHarm.Slow, slow, $"{Strings.Count((int)slow, "transaction")} took over 30 s");
-        Figure lost = new((run[FinalizedChain.LostViews.Name] ?? 0) / 1000, Notation.WholePercent);
+        FormattedValue lost = new((run[FinalizedChain.LostViews.Name] ?? 0) / 1000, Notation.WholePercent);
         if (lost.Value >= LeastLostViews)
             yield return new(FinalizedChain.LostViews, lost.Value, $"{lost} of views were lost");
     }
 
     /// <summary>The longest time to seal; null if the run has none. The stored wait is the chain's, and the p99 is
     /// longer if an access node learned of the seals late.</summary>
-    public static Figure? ReadLongest(Measurement run)
+    public static FormattedValue? ReadLongest(Measurement run)
     {
         if (run.Health?.LongestWaits is not { } waits) return null;
-        double reported = run.Find("tx-seal-p99") is { Bound: Bound.None } tail ? tail.Value : 0;
+        double reported = run.Find("tx-seal-p99") is { Bound: CensoringKind.None } tail ? tail.Value : 0;
 
         // Transactions wait longer still behind a stall that outlasts the run.
         bool isOpen = waits.Overdue > 0 || RunStalls.Told(run, isPlanned: false).Any(stall => stall.IsOpen);
-        return ToFigure(new Bounded(Math.Max(waits.Seconds, reported), isOpen ? Bound.AtLeast : Bound.None));
+        return ToFigure(new CensoredValue(Math.Max(waits.Seconds, reported), isOpen ? CensoringKind.AtLeast : CensoringKind.None));
     }
 
-    public static Figure ToFigure(Bounded seconds) => seconds.Value < 9.95
-        ? Figure.Duration(seconds) with { Notation = Notation.FineSeconds }
-        : Figure.Duration(seconds);
+    public static FormattedValue ToFigure(CensoredValue seconds) => seconds.Value < 9.95
+        ? FormattedValue.Duration(seconds) with { Notation = Notation.FineSeconds }
+        : FormattedValue.Duration(seconds);
 }

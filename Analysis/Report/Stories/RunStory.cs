@@ -6,13 +6,13 @@ using static System.FormattableString;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>A chapter's part in a story. A story that is too long loses the last kinds first.</summary>
-internal enum ChapterKind : byte { Cause, Outcome, Plan, Response, Trouble, Progress, Detail }
+internal enum StoryEventKind : byte { Cause, Outcome, Plan, Response, Trouble, Progress, Detail }
 
 /// <summary>What was planned in a run, what went wrong and why, and how it was detected and repaired.</summary>
 /// <param name="Headline">The outcome and its cause, in a sentence.</param>
 /// <param name="Chapters">The events, in order.</param>
 /// <param name="View">The view in which the main problem began; null without one.</param>
-internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters, ulong? View)
+internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Chapters, ulong? View)
 {
     private const int Width = 120;
 
@@ -20,7 +20,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
     public RunClock? Clock { get; private init; }
 
     /// <summary>The rows of the timeline.</summary>
-    public IReadOnlyList<Chapter> MainEvents { get; private init; } = [];
+    public IReadOnlyList<StoryEvent> MainEvents { get; private init; } = [];
 
     /// <summary>The periods that it tells as stalls of collection, in any cluster.</summary>
     public IReadOnlyList<Outage> CollectionStalls { get; private init; } = [];
@@ -33,7 +33,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
         : Invariant($"Time is compressed {Clock.Factor}x; the story's times are real, and its blocks are simulated.");
 
     /// <summary>The chapter to show first: the main cause, or else the last of the most important events.</summary>
-    public Chapter KeyChapter => Chapters.FirstOrDefault(one => one.IsKey)
+    public StoryEvent KeyChapter => Chapters.FirstOrDefault(one => one.IsKey)
         ?? Chapters.SkipLast(1).Skip(1).Reverse().MinBy(one => one.Kind) ?? Chapters[0];
 
     /// <summary>Tells the story of a run.</summary>
@@ -41,15 +41,15 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
     {
         var clock = RunClock.Of(run);
         StoryWords words = new(spec, clock);
-        TroubleChapters troubles = new(spec, run, timeline, words);
-        NodeChapters nodes = new(spec, run, timeline, words);
-        Chapter[] plan =
+        DisruptionEvents troubles = new(spec, run, timeline, words);
+        NodeEvents nodes = new(spec, run, timeline, words);
+        StoryEvent[] plan =
         [
-            .. new PlanChapters(spec, run, timeline, words).All(), .. ProcedureChapters.Of(spec, timeline),
-            .. LiveChapters.Of(spec, timeline, words),
+            .. new PlanEvents(spec, run, timeline, words).All(), .. ProcedureEvents.Of(spec, timeline),
+            .. LiveChangeEvents.Of(spec, timeline, words),
         ];
-        Chapter[] problems = [.. new FateChapters(run, timeline, words).All(), .. troubles.All()];
-        Chapter[] All(bool byWave) => [.. plan, .. nodes.All(byWave), .. problems];
+        StoryEvent[] problems = [.. new FateEvents(run, timeline, words).All(), .. troubles.All()];
+        StoryEvent[] All(bool byWave) => [.. plan, .. nodes.All(byWave), .. problems];
         return new RunStory(troubles.Headline, InOrder(All(byWave: false), words), troubles.View)
         {
             Clock = clock,
@@ -92,7 +92,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
 
     private IEnumerable<string> Omission(SortedSet<int> shown, int margin, int width)
     {
-        Chapter[] omitted = [.. Chapters.Where((_, i) => !shown.Contains(i))];
+        StoryEvent[] omitted = [.. Chapters.Where((_, i) => !shown.Contains(i))];
         if (omitted is []) return [];
         string[] outcomes = [.. omitted.Select(chapter => chapter.Outcome).OfType<string>().Distinct()];
         string indent = new(' ', margin + 2), among = outcomes is [] ? "" : $", in which {Strings.Listed(outcomes)}";
@@ -102,14 +102,14 @@ internal sealed record RunStory(string Headline, IReadOnlyList<Chapter> Chapters
 
     /// <summary>A stall dates from the last progress. Among chapters with the same printed time, it follows its cause.
     /// </summary>
-    private static Chapter[] InOrder(IEnumerable<Chapter> chapters, StoryWords words) =>
+    private static StoryEvent[] InOrder(IEnumerable<StoryEvent> chapters, StoryWords words) =>
         [.. chapters.OrderBy(one => one.At).GroupBy(one => words.Time(one.At))
             .SelectMany(same => same.OrderBy(one => one.ShownAt))];
 
     private IEnumerable<string> Opening(int width) =>
         ((string?[])[Headline, TimeNote]).OfType<string>().SelectMany(text => TerminalLines.Wrapped(text, width, ""));
 
-    private string[] Wrapped(Chapter one, int margin, int width) => [.. TerminalLines.Wrapped(
+    private string[] Wrapped(StoryEvent one, int margin, int width) => [.. TerminalLines.Wrapped(
         $"{StoryWords.Time(one.At, Clock).PadLeft(margin)}  {one.Text}", width, new string(' ', margin + 2))];
 }
 

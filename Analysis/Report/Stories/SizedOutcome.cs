@@ -19,7 +19,7 @@ internal sealed record SizedOutcome(object Kind, double Size, string Clause)
 
     public static SizedOutcome Of(RunStall stall) => new((stall.Stage, stall.IsPlanned), stall.Length.Seconds.Value,
         $"{NameOf(stall.Stage)} {(stall.IsPlanned ? "paused" : "stalled")} "
-        + $"for {Figure.Duration(stall.Length.Seconds)}");
+        + $"for {FormattedValue.Duration(stall.Length.Seconds)}");
 
     /// <summary>The outcomes by which other runs are worse than the one that is told, each with its worst run.
     /// </summary>
@@ -62,7 +62,7 @@ internal sealed record SizedOutcome(object Kind, double Size, string Clause)
             not (>= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall)))
         {
             // A halt that outlasts its run is no worse in a longer one.
-            double size = symptom.Kind is SymptomKind.Halt && symptom.Size?.Bound is Statistics.Bound.AtLeast
+            double size = symptom.Kind is SymptomKind.Halt && symptom.Size?.Bound is Statistics.CensoringKind.AtLeast
                 ? double.MaxValue
                 : Math.Abs(symptom.Size?.Value ?? symptom.Nodes.Count);
             SharedSymptom alone = new(symptom.Kind, [symptom], 1);

@@ -19,7 +19,7 @@ internal sealed class SweepTrend(ScenarioResult result, string metric)
     public static bool HasLines(ScenarioResult result)
     {
         if (result.Curve is not null) return true;
-        SweepTrend trend = new(result, ShownMetrics.MainMetric(result));
+        SweepTrend trend = new(result, ReportedMetrics.MainMetric(result));
         return trend.Steepest is not null && trend.lines.All(line =>
             line.Points.Any(point => point.Level.Text.Any(char.IsAsciiDigit))
             && line.Points.DistinctBy(point => result.IsInFlowGo(point.Set)).Count() == 1);
@@ -29,7 +29,7 @@ internal sealed class SweepTrend(ScenarioResult result, string metric)
     /// of a significant trend.</summary>
     public static string[] Favoured(ScenarioResult result)
     {
-        SweepTrend trend = new(result, ShownMetrics.MainMetric(result));
+        SweepTrend trend = new(result, ReportedMetrics.MainMetric(result));
         if (trend.BetweenSets() is { } gap) return [gap.Set, gap.Reference];
         if (trend.Steepest is not { Difference.Value: not 0 } ends)
             return [.. trend.lines.SelectMany(line => new[] { line.Points[0].Set, line.Points[^1].Set })];

@@ -7,24 +7,24 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Values and paired differences of an upgrade study's arms.</summary>
 internal static class ArmTable
 {
-    public static bool IsLowerBound(MetricEstimate? one) => one?.Estimate?.Censoring is Bound.AtLeast;
+    public static bool IsLowerBound(MetricEstimate? one) => one?.Estimate?.Censoring is CensoringKind.AtLeast;
 
     /// <summary>A set's expected downtime, with its interval unless it is censored.</summary>
-    public static Prose Downtime(ScenarioResult result, string set)
+    public static RichText Downtime(ScenarioResult result, string set)
     {
         if (result.Find(WindowMetrics.Downtime.Name, set)?.Estimate is not { } mean) return "-";
         return MetricFormatter.FigureOf(WindowMetrics.Downtime.Name, mean)
-            .WithInterval(mean.Censoring is Bound.None).Wide;
+            .WithInterval(mean.Censoring is CensoringKind.None).Wide;
     }
 
     /// <summary>Formats a difference, as in <c>-32 pp (-43 to -19) better</c>; empty for the baseline.</summary>
-    public static Prose Difference(Contrast? contrast) =>
+    public static RichText Difference(Contrast? contrast) =>
         contrast?.Difference is null ? "" : FigureOf(contrast).Wide + Word(contrast);
 
     /// <summary>The paired difference, for instance <c>-32 pp</c>.</summary>
     public static string Gap(Contrast? contrast) => contrast?.Difference is null ? "" : FigureOf(contrast).Cell.Text;
 
-    public static Figure FigureOf(Contrast contrast)
+    public static FormattedValue FigureOf(Contrast contrast)
     {
         IntervalEstimate difference = contrast.Difference!;
         Notation notation = MetricCatalogue.Named(contrast.Metric) switch
@@ -33,16 +33,16 @@ internal static class ArmTable
             var metric when metric == WindowMetrics.Downtime => Notation.Downtime,
             _ => new MetricFormatter(contrast).OfSteps,
         };
-        return Figure.Of(difference, notation).WithInterval(difference is { Low: not null, High: not null }) with
+        return FormattedValue.Of(difference, notation).WithInterval(difference is { Low: not null, High: not null }) with
         {
             IsDifference = true,
             HasSignedEnds = true,
-            IsUnknown = difference.Censoring is Bound.InPart && !contrast.IsSignificant,
+            IsUnknown = difference.Censoring is CensoringKind.InPart && !contrast.IsSignificant,
         };
     }
 
     private static string Word(Contrast? contrast) =>
-        contrast?.Verdict is Claim.Better or Claim.Worse or Claim.Equivalent or Claim.Incomplete
+        contrast?.Verdict is VerdictKind.Better or VerdictKind.Worse or VerdictKind.Equivalent or VerdictKind.Incomplete
             ? $" {ContrastText.Word(contrast)}"
             : "";
 }

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
@@ -13,7 +13,7 @@ internal static class DowntimeTable
     {
         IReadOnlyList<ConditionChance> chances = result.Downtime!.Chances;
         string metric = WindowMetrics.Downtime.Name;
-        List<(string Heading, Func<string, Prose> Cell)> columns =
+        List<(string Heading, Func<string, RichText> Cell)> columns =
             [("expected downtime", set => ArmTable.Downtime(result, set))];
         if (result.Sets.Count > 1)
         {
@@ -46,7 +46,7 @@ internal static class DowntimeTable
 
         return new SummaryTable("Expected downtime per upgrade (95% CI); runs that halted, and their mean outage",
             ["", .. columns.Select(column => column.Heading)],
-            [.. result.Sets.Select(set => (Prose[])
+            [.. result.Sets.Select(set => (RichText[])
             [
                 set + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo),
                 .. columns.Select(column => column.Cell(set)),
@@ -61,17 +61,17 @@ internal static class DowntimeTable
     public static SummaryTable[] Recoveries(DivergenceResult result)
     {
         if (RecoveryText.Figures(result.Arms).ToArray() is not [_, ..] columns) return [];
-        IEnumerable<Prose[]> rows = result.Arms.Where(arm => arm.Recovery is not null).Select(arm =>
+        IEnumerable<RichText[]> rows = result.Arms.Where(arm => arm.Recovery is not null).Select(arm =>
             columns.Select(column => column.Cell(arm.Recovery!)).Prepend(arm.Name).ToArray());
         string[] header = ["", .. columns.Select(column => column.Heading)];
         return [new SummaryTable("Outages and recoveries", header, [.. rows], RecoveryText.Legend(result.Arms))];
     }
 
     private static string Where(ConditionChance one) =>
-        one.Condition is JudgedThere.Calm ? "as planned" : $"if {one.Condition}";
+        one.Condition is VariantComparison.Calm ? "as planned" : $"if {one.Condition}";
 
     /// <summary>The cell with an arm's halted runs and mean outage. Halts that never ended count too.</summary>
-    private static Prose Outages(DivergenceArm? arm) => arm is null ? "-"
+    private static RichText Outages(DivergenceArm? arm) => arm is null ? "-"
         : Invariant($"{Math.Max(arm.Halts.Count, arm.Recovery?.Outages.Count ?? 0)}/{arm.Runs}")
-            + (arm.Recovery?.MeanOutage is { } mean ? Say($", {Figure.Duration(mean)}") : "");
+            + (arm.Recovery?.MeanOutage is { } mean ? Say($", {FormattedValue.Duration(mean)}") : "");
 }

@@ -3,7 +3,7 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static FlowSim.Analysis.Report.ExposureFigures;
+using static FlowSim.Analysis.Report.ExposureValues;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
@@ -46,8 +46,8 @@ internal sealed class ExposureTable(ScenarioResult result)
     /// </summary>
     public static KeyCell Cell(DivergenceResult result, Frequency count, int censored)
     {
-        if (Figure.Of(count with { Censored = censored }) is not { } rate) return new KeyCell("");
-        Figure narrow = rate with { IsNarrow = true };
+        if (FormattedValue.Of(count with { Censored = censored }) is not { } rate) return new KeyCell("");
+        FormattedValue narrow = rate with { IsNarrow = true };
         if (DivergenceTable.HasRates(result)) return new KeyCell(narrow);
         return new KeyCell(narrow.Marked(DivergenceTable.Counts(count))) { Figure = narrow };
     }
@@ -72,10 +72,10 @@ internal sealed class ExposureTable(ScenarioResult result)
     public IEnumerable<ExposureRow> ByKind(DivergenceArm arm)
     {
         if (arm.Exposure is not { HasRisk: true, Kinds.Count: > 0 } own) yield break;
-        Figure total = Of(own.Diverged).WithInterval(false);
+        FormattedValue total = Of(own.Diverged).WithInterval(false);
         foreach ((CaseKind kind, KindRate risk, int nodes, int starts) in own.Kinds)
         {
-            Figure share = Figure.Of(risk)!.WithInterval(false) with { IsNarrow = true };
+            FormattedValue share = FormattedValue.Of(risk)!.WithInterval(false) with { IsNarrow = true };
             yield return new ExposureRow($"{kind.Traits().Noun}s", PerUpgrade(nodes))
             {
                 Starts = own.IsSplit ? PerUpgrade(starts) : new KeyCell(""),
@@ -95,7 +95,7 @@ internal sealed class ExposureTable(ScenarioResult result)
     /// <summary>The table of all arms with their kinds of start.</summary>
     public SummaryTable Whole()
     {
-        List<IReadOnlyList<Prose>> rows = [];
+        List<IReadOnlyList<RichText>> rows = [];
         foreach (DivergenceArm arm in rates.Arms)
         {
             string name = ArmLabels.Qualified(arm);
@@ -107,7 +107,7 @@ internal sealed class ExposureTable(ScenarioResult result)
             ["", DivergedHeading, StartsHeading, RiskHeading], rows,
             rates.Arms.Any(arm => arm.Exposure is { IsZero: true }) ? [DivergenceRows.ZeroNote] : []);
 
-        static Prose[] Cells(ExposureRow row) =>
+        static RichText[] Cells(ExposureRow row) =>
             [row.Label, row.Diverged.Content, row.Starts.Content, row.Risk.Content];
     }
 
@@ -119,7 +119,7 @@ internal sealed class ExposureTable(ScenarioResult result)
         IEnumerable<string> times = RiskCurveSummary.Times.Select(time => Time(time).Text);
         yield return new SummaryTable("Risk of an exposed start by its time behind, from the formula",
             ["", .. times, "simulated starts that diverged", "by the formula"],
-            [.. curves.Select(RiskCurveSummary.Of).Select((one, i) => (Prose[])
+            [.. curves.Select(RiskCurveSummary.Of).Select((one, i) => (RichText[])
             [
                 NameOf(curves[i], curves), .. one.Risks.Select(RiskText.Percent),
                 Invariant($"{(one.Censored > 0 ? "≥" : "")}{one.Diverged}/{one.Starts}"),

@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>A cell of a table whose columns are upgrade mechanisms.</summary>
 /// <param name="Run">The run that demonstrates the value; null for none.</param>
 /// <param name="Story">A description of that run.</param>
-internal sealed record MechanismCell(string Text, Tone Tone, ShownBy? Run, string Story);
+internal sealed record MechanismCell(string Text, Tone Tone, RunExample? Run, string Story);
 
 /// <summary>A row of the mechanism table, with its label's explanation.</summary>
 internal sealed record MechanismRow(string Label, string Meaning, IReadOnlyList<MechanismCell> Cells)
@@ -131,6 +131,6 @@ internal static class LimitationsTables
             shown?.Run, shown is null ? "" : Story(mechanism, shown));
     }
 
-    private static string? StoryOf(MechanismResult mechanism, ShownBy? run) =>
+    private static string? StoryOf(MechanismResult mechanism, RunExample? run) =>
         mechanism.Orderings.FirstOrDefault(one => one.Run == run) is { } ordering ? Story(mechanism, ordering) : null;
 }

@@ -12,7 +12,7 @@ internal static class PeriodChanges
     /// <summary>The changes of every set, for the details; no table if none was measured.</summary>
     public static SummaryTable[] Table(ScenarioResult result)
     {
-        Prose[][] rows =
+        RichText[][] rows =
         [
             .. from latency in LatencySubject.OfImpact(result)
                from sample in SamplesOf(result)
@@ -28,10 +28,10 @@ internal static class PeriodChanges
 
     private static string NameOf(Period period) => $"{PeriodMetrics.NameOf(period)} minus before";
 
-    private static Prose Cell(SamplePeriods sample, string latency, Period period)
+    private static RichText Cell(SamplePeriods sample, string latency, Period period)
     {
         if (sample.Change(latency, period) is not { } change) return "-";
         MetricFormatter format = new(latency, [sample.In(latency, period)?.Value], change.Value);
-        return format.Paired(change) + (change.Runs < sample.Runs ? Prose.Say($" (n={change.Runs})") : "");
+        return format.Paired(change) + (change.Runs < sample.Runs ? RichText.Say($" (n={change.Runs})") : "");
     }
 }

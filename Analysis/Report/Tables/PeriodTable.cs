@@ -25,7 +25,7 @@ internal static class PeriodTable
         return MetricCatalogue.Named(latency).Called + (result.Samples.Count > 1 ? PlainTable.GroupMark + name : "");
     }
 
-    private static Prose[] Row(ScenarioResult result, string latency, SamplePeriods sample)
+    private static RichText[] Row(ScenarioResult result, string latency, SamplePeriods sample)
     {
         return
         [
@@ -33,7 +33,7 @@ internal static class PeriodTable
             .. RunPeriods.Parts.Select(period => Cell(sample.In(latency, period))),
         ];
 
-        Prose Cell(IntervalEstimate? median) => new MetricFormatter(latency, [median?.Value]).Cell(median)
+        RichText Cell(IntervalEstimate? median) => new MetricFormatter(latency, [median?.Value]).Cell(median)
             + (median?.Runs < sample.Runs ? Invariant($" (n={median.Runs})") : "");
     }
 }

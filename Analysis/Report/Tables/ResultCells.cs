@@ -3,7 +3,7 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
@@ -13,8 +13,8 @@ internal sealed class ResultCells(ScenarioResult result)
 {
     private readonly Dictionary<string, double?> smallestGaps = [];
 
-    /// <inheritdoc cref="ShownMetrics.Deciding"/>
-    public string[] Deciding { get; } = ShownMetrics.Deciding(result);
+    /// <inheritdoc cref="ReportedMetrics.Deciding"/>
+    public string[] Deciding { get; } = ReportedMetrics.Deciding(result);
 
     /// <summary>An estimate, of the absolute value where sets are compared by that.</summary>
     public MetricEstimate? Find(string metric, string set, string condition)
@@ -25,7 +25,7 @@ internal sealed class ResultCells(ScenarioResult result)
 
     /// <summary>A value for a sentence.</summary>
     /// <param name="condition">Null for the base case.</param>
-    public Prose Words(string metric, string set, string? condition = null) =>
+    public RichText Words(string metric, string set, string? condition = null) =>
         Of(metric, set, condition ?? result.Conditions[0])?.Words ?? "not measured";
 
     /// <summary>A value with its interval; null if no run measured it.</summary>
@@ -50,16 +50,16 @@ internal sealed class ResultCells(ScenarioResult result)
     public static KeyCell? CalculatedRisk(RatePerCase rate, DivergenceArm? arm)
     {
         if (arm?.CalculatedRisk(rate) is not { Value: > 0 } risk) return null;
-        return new KeyCell(new Figure(risk.Value, Notation.Computed, risk.Bound) { IsNarrow = true });
+        return new KeyCell(new FormattedValue(risk.Value, Notation.Computed, risk.Bound) { IsNarrow = true });
     }
 
     /// <summary>For instance <c>≥15 of 16 (70-99.8%)</c>; null without cases.</summary>
     public static KeyCell? Of(DivergenceResult rates, Frequency count, bool isZeroByConstruction = false)
     {
-        if (Figure.Of(count) is not { } rate) return null;
-        Figure share = rate.WithInterval(DivergenceTable.HasRates(rates)) with { IsNarrow = true };
-        Prose counts = $"{count.Events} of {count.Total}";
-        Prose interval = share.Ends(UnitAt.Last, "-") is { } ends ? Say($" ({ends})") : "";
+        if (FormattedValue.Of(count) is not { } rate) return null;
+        FormattedValue share = rate.WithInterval(DivergenceTable.HasRates(rates)) with { IsNarrow = true };
+        RichText counts = $"{count.Events} of {count.Total}";
+        RichText interval = share.Ends(UnitAt.Last, "-") is { } ends ? Say($" ({ends})") : "";
         return new KeyCell(isZeroByConstruction ? counts + "†" : share.Marked(counts) + interval)
         {
             Figure = share,
@@ -72,24 +72,24 @@ internal sealed class ResultCells(ScenarioResult result)
     private KeyCell? OfUpgrade(MetricDefinition metric, string set, string condition)
     {
         if (PrintedRates.ArmOf(result, set, condition) is not { } arm) return Mean(metric, set, condition);
-        if (Tally.Of(metric.Name) is { } tally)
+        if (CountedRate.Of(metric.Name) is { } tally)
         {
             if (tally.In(arm) is not { } count) return null;
             Tone tone = tally.Code is not null && count.Events > 0 ? Tone.Bad : Tone.Plain;
             return Of(result.Divergence!, count, tally.IsZeroByConstruction(arm))! with { Tone = tone };
         }
 
-        bool isOfNodes = ExposureFigures.Shown(result, metric.Name) == ExposureMetrics.Diverged.Name;
+        bool isOfNodes = ExposureValues.Shown(result, metric.Name) == ExposureMetrics.Diverged.Name;
         KeyCell? cell = isOfNodes && arm.Exposure is not null ? new ExposureTable(result).Total(arm).Diverged
             : Mean(metric, set, condition);
-        bool isUnknown = cell?.Figure is { Value: 0, Bound: Bound.AtLeast };
+        bool isUnknown = cell?.Figure is { Value: 0, Bound: CensoringKind.AtLeast };
         return isUnknown ? cell! with { Words = "unknown" } : cell;
     }
 
     private KeyCell? Mean(MetricDefinition metric, string set, string condition)
     {
         if (result.Find(metric.Name, set, condition)?.Estimate is not { } mean) return null;
-        Figure figure = MetricFormatter.FigureOf(metric.Name, mean).WithInterval(result.Seeds > 1);
+        FormattedValue figure = MetricFormatter.FigureOf(metric.Name, mean).WithInterval(result.Seeds > 1);
         bool isRate = mean.Statistic is Statistic.Share || ExposureMetrics.IsCount(metric.Name);
         return isRate && mean.High == 0 ? new KeyCell(DivergenceRows.Zero) { Figure = figure } : new KeyCell(figure);
     }

@@ -1,6 +1,6 @@
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
@@ -30,7 +30,7 @@ internal static class ResultTables
     /// symptoms that a rival lacks.</summary>
     public static string PlaceText(ScenarioResult result, string set) => result.Decision!.PlaceOf(set) switch
     {
-        _ when set == ReadoutLeads.RecommendedByTune(result) => "recommended",
+        _ when set == RankingLeaders.RecommendedByTune(result) => "recommended",
         _ when result.Decision.NotRuledOut.Contains(set) => "not yet ruled out",
         _ when result.OverriddenConditions.Any(one => one.IsRanked && one.Set == set) => ContrastText.NotTested,
         { Place: <= SetPlace.Unbeaten } when result.Decision.NotRuledOut.Count > 0 => "not yet ruled out",
@@ -44,7 +44,7 @@ internal static class ResultTables
         { Place: >= SetPlace.BreaksLimit } => Tone.Bad,
         null => Tone.Plain,
         _ when result.SymptomsOf(set).Any() => Tone.Plain,
-        _ when result.Tune is not null => set == ReadoutLeads.RecommendedByTune(result) ? Tone.Good : Tone.Plain,
+        _ when result.Tune is not null => set == RankingLeaders.RecommendedByTune(result) ? Tone.Good : Tone.Plain,
         _ => result.Decision.Best.Contains(set) ? Tone.Good : Tone.Plain,
     };
 
@@ -61,15 +61,15 @@ internal static class ResultTables
         _ => throw new InvalidOperationException($"{place} has no text"),
     };
 
-    public static Prose Cell(ScenarioResult result, MetricFormatter format, MetricEstimate? one)
+    public static RichText Cell(ScenarioResult result, MetricFormatter format, MetricEstimate? one)
     {
         if (one?.Estimate is not { } estimate) return "-";
-        Figure figure = format.Of(estimate);
-        Prose text = estimate.Low >= 0 ? figure.Compact : figure.Wide;
+        FormattedValue figure = format.Of(estimate);
+        RichText text = estimate.Low >= 0 ? figure.Compact : figure.Wide;
         if (one.RunsWithAny is { Share: { } share } any)
         {
             return Say($"{text}; {(any.Censored > 0 ? "≥ " : "")}{any.Events}/{any.Total} runs")
-                + Say($" ({Figure.Of(share, Notation.WholePercent).Interval(UnitAt.Last)})");
+                + Say($" ({FormattedValue.Of(share, Notation.WholePercent).Interval(UnitAt.Last)})");
         }
 
         return text + (one.SkewedMean is { } mean ? $", mean {format.Number(mean)}" : "")

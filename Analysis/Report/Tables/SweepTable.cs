@@ -10,7 +10,7 @@ internal sealed class SweepTable(ScenarioResult result)
 {
     private readonly ResultCells cells = new(result);
 
-    private readonly string[] asked = [.. ShownMetrics.OfCurve(result)];
+    private readonly string[] asked = [.. ReportedMetrics.OfCurve(result)];
 
     private readonly StudyArm[][] lines = [.. StudyArm.Lines(result.Arms.Where(arm => result.Sets.Contains(arm.Set)))
         .GroupBy(line => line[0].Series).SelectMany(same => same)];
@@ -20,7 +20,7 @@ internal sealed class SweepTable(ScenarioResult result)
 
     /// <summary>Whether any cell of the tables is marked as a lower bound.</summary>
     public bool HasLowerBounds => Metrics(result).Any(shown =>
-        MetricCatalogue.Named(shown).IsOfWindow && Any(result, shown, one => one.Censoring is Bound.AtLeast));
+        MetricCatalogue.Named(shown).IsOfWindow && Any(result, shown, one => one.Censoring is CensoringKind.AtLeast));
 
     /// <summary>The metrics that a sweep's tables and plots show: the primary one, exposure and risk beside a
     /// divergence, and halts if there are any.</summary>
@@ -34,7 +34,7 @@ internal sealed class SweepTable(ScenarioResult result)
     /// those have no values or are zero by construction.</summary>
     private static string[] Explained(ScenarioResult result)
     {
-        string main = ExposureFigures.Shown(result, ShownMetrics.MainMetric(result));
+        string main = ExposureValues.Shown(result, ReportedMetrics.MainMetric(result));
         MetricDefinition known = MetricCatalogue.Named(main);
         if (known != WindowMetrics.Diverged && !ExposureMetrics.All.Contains(known)) return [main];
         IEnumerable<string> parts = ExposureMetrics.All.Select(part => part.Name)
@@ -58,16 +58,16 @@ internal sealed class SweepTable(ScenarioResult result)
     public SummaryTable? Key()
     {
         if (asked is []) return null;
-        if (result.Conditions.Count > 1 && MetricFormatter.IsWeighted(result, ShownMetrics.MainMetric(result)))
+        if (result.Conditions.Count > 1 && MetricFormatter.IsWeighted(result, ReportedMetrics.MainMetric(result)))
             return null;
         if (result is not { Curve: null, Causes: [] } && LatencySubject.IsOf(result)) return null;
         if (asked.DistinctBy(metric => MetricCatalogue.Named(metric).IsOfWindow).Count() > 1) return null;
-        IEnumerable<string> causes = ShownMetrics.OfUpgrade(result)
+        IEnumerable<string> causes = ReportedMetrics.OfUpgrade(result)
             .Where(metric => ExposureMetrics.All.Contains(MetricCatalogue.Named(metric)));
         return Table([.. asked.Concat(causes).Select(Shown).Distinct()], result.Conditions);
     }
 
-    private string Shown(string metric) => ExposureFigures.Shown(result, metric);
+    private string Shown(string metric) => ExposureValues.Shown(result, metric);
 
     /// <summary>A row per line, under a heading for each metric and condition.</summary>
     private SummaryTable Table(string[] metrics, IReadOnlyList<string> conditions)
@@ -80,7 +80,7 @@ internal sealed class SweepTable(ScenarioResult result)
                     let heading = row.Label + (conditions.Count > 1 ? MetricFormatter.Under(condition, result) : "")
                     select (Heading: heading, Cells: Printed(line[0], row.Cells), Keys: KeysOf(row.Cells)))
             .GroupBy(row => row.Heading).SelectMany(same => same).ToArray();
-        Prose[][] printed = [.. rows.Select(row => row.Cells)];
+        RichText[][] printed = [.. rows.Select(row => row.Cells)];
         bool hasZero = printed.SelectMany(row => row).Any(cell => cell.Text.EndsWith('†'));
         SummaryTable table = new(Title(metrics[0], conditions), ["", .. Levels.Select(Heading)], printed,
             hasZero ? [DivergenceRows.ZeroNote] : [])
@@ -95,7 +95,7 @@ internal sealed class SweepTable(ScenarioResult result)
         return SweepLabels.Across(result, result.LevelsOf(arm.Set).FirstOrDefault(arm.Factors[0])).Text;
     }
 
-    private static Prose[] Printed(StudyArm first, KeyCell?[] row)
+    private static RichText[] Printed(StudyArm first, KeyCell?[] row)
     {
         string name = first.Series + (first.IsInFlowGo ? "" : ArmLabels.NotInFlowGo);
         if (first.Panel is not "") name += PlainTable.GroupMark + first.Panel;
@@ -108,7 +108,7 @@ internal sealed class SweepTable(ScenarioResult result)
     /// <summary>Halts and exposed starts need no row of zeros.</summary>
     private static bool IsTelling(string metric, KeyCell?[] row)
     {
-        bool keepsZeros = Tally.Of(metric)?.Code is null && metric != ExposureMetrics.Starts.Name;
+        bool keepsZeros = CountedRate.Of(metric)?.Code is null && metric != ExposureMetrics.Starts.Name;
         return row.Any(cell => cell is not null && (keepsZeros || cell.Figure?.Value > 0));
     }
 

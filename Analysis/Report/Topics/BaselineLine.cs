@@ -3,13 +3,13 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Says whether any set beats the baseline, where there is neither a single winner nor a trade-off.</summary>
-internal sealed class BaselineLine(ScenarioResult result, Decision decision, ReadoutNames names)
+internal sealed class BaselineLine(ScenarioResult result, Decision decision, DisplayNames names)
 {
     /// <summary>More sets are only counted, as a sweep gives them long names.</summary>
     private const int MostNamed = 3;
 
     private readonly BaselineStanding standing = decision.Standing;
-    private readonly string[] leaders = ReadoutLeads.Leaders(result, decision);
+    private readonly string[] leaders = RankingLeaders.Leaders(result, decision);
 
     private string Baseline => names.Set(standing.Baseline);
 

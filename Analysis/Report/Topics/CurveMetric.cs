@@ -11,7 +11,7 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
 {
     private readonly ResultCells cells = new(result);
 
-    private readonly string shown = result.Arms is [] ? metric : ExposureFigures.Shown(result, metric);
+    private readonly string shown = result.Arms is [] ? metric : ExposureValues.Shown(result, metric);
 
     /// <summary>Null where the levels are not compared with each other.</summary>
     private readonly SweepTrend? trend = result is { Curve: null, Arms.Count: > 0 } ? new(result, metric) : null;
@@ -38,21 +38,21 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
         {
             if (Curves is [] || result.OverriddenConditions.Count > 0 || !Curves.All(curve => curve.HasEveryLine))
                 return null;
-            return Counted == Tally.DivergedRuns ? "divergence" : Counted?.Code;
+            return Counted == CountedRate.DivergedRuns ? "divergence" : Counted?.Code;
         }
     }
 
-    private Tally? Counted => result.Divergence is null ? null : Tally.Of(metric);
+    private CountedRate? Counted => result.Divergence is null ? null : CountedRate.Of(metric);
 
     private string[] Measuring => field ??=
         [.. result.Conditions.Where(there => result.Sets.Any(set => Measures(set, there)))];
 
-    public IEnumerable<Prose> Sentences()
+    public IEnumerable<RichText> Sentences()
     {
         if (Curves.Length > 0) return Curves.Select(curve => curve.Text());
         if (Measuring.Length > 0 && Counted is { } tally)
             return [MetricFormatter.Capitalized(tally.Event) + " in no run within the observed period."];
-        if (result.Decides is []) return [Prose.Say($"No run measured {result.Labelled(shown).Called}.")];
+        if (result.Decides is []) return [RichText.Say($"No run measured {result.Labelled(shown).Called}.")];
         return [MetricFormatter.Capitalized(DecisionText.NotMeasured(result, shown)) + "."];
     }
 
@@ -80,13 +80,13 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
         if (line.Points.Any(point => result.IsCancelled(point.Set, condition))) return false;
         if (condition == Measuring[0] && (isFirst || Counted?.Code is null)) return true;
         return line.Points.Any(point =>
-            cells.Of(shown, point.Set, condition)?.Figure is not (null or { Value: 0, Bound: Bound.None }));
+            cells.Of(shown, point.Set, condition)?.Figure is not (null or { Value: 0, Bound: CensoringKind.None }));
     }
 
     private string Verdict(CurveLine line, string condition)
     {
         // The verdict on the diverged runs covers the other measures of divergence.
-        if (!isFirst && ReadoutLeads.IsOfDivergence(metric)) return "";
+        if (!isFirst && RankingLeaders.IsOfDivergence(metric)) return "";
         // The test compares the first written level with the last, which a reader takes for the curve's ends.
         if (new[] { line.Points[0], line.Points[^1] }.Except([line.Ascending[0], line.Ascending[^1]]).Any()) return "";
         return trend?.Along(line).FirstOrDefault(one => one.Condition == condition) switch

@@ -22,12 +22,12 @@ internal sealed class CurveText(ScenarioResult result)
     ];
 
     /// <summary>The curve of each deciding metric.</summary>
-    public IEnumerable<Prose> Sentences => Told.SelectMany(metric => metric.Sentences());
+    public IEnumerable<RichText> Sentences => Told.SelectMany(metric => metric.Sentences());
 
     private string[] CountedProblems => [.. Told.Select(one => one.CountedProblem).OfType<string>()];
 
     /// <summary>A sweep of the environment.</summary>
-    public Claims Of(SweepCurve curve) => WithLines(new CurveVerdicts(result).Of(curve)) + new Claims
+    public AnswerContent Of(SweepCurve curve) => WithLines(new CurveVerdicts(result).Of(curve)) + new AnswerContent
     {
         Reasons = [new UnjudgedLevels(result).Text()],
         Drawbacks = curve.Levels.SelectMany(level => DrawbackText.Lines(level.Result, level.Result.Drawbacks)),
@@ -35,7 +35,7 @@ internal sealed class CurveText(ScenarioResult result)
     };
 
     /// <summary>Sets that differ in a node count.</summary>
-    public Claims Of(IReadOnlyList<CommitteeResult> committees) => WithLines(null) + new Claims
+    public AnswerContent Of(IReadOnlyList<CommitteeResult> committees) => WithLines(null) + new AnswerContent
     {
         Favoured = [.. committees.Where(one => one.Exclusion is null).Select(one => one.Set)],
         Assumptions = [("limits", SizeAdvice(result, committees))],
@@ -45,16 +45,16 @@ internal sealed class CurveText(ScenarioResult result)
     };
 
     /// <summary>A sweep of an upgrade's own inputs.</summary>
-    public Claims OfStudy()
+    public AnswerContent OfStudy()
     {
-        SweepTrend trend = new(result, ShownMetrics.OfCurve(result).First());
+        SweepTrend trend = new(result, ReportedMetrics.OfCurve(result).First());
         Contrast? gap = trend.BetweenSets();
-        return WithLines(Verdict(gap)) + new Claims
+        return WithLines(Verdict(gap)) + new AnswerContent
         {
             Evidence =
             [
-                .. result.Decides.Select(new ReadoutCounts(result, new(result)).CalculatedRisk),
-                .. Readout.ListExcluded(result, result.Decision!, new(result)),
+                .. result.Decides.Select(new RankingCounts(result, new(result)).CalculatedRisk),
+                .. RankingWriter.ListExcluded(result, result.Decision!, new(result)),
             ],
             Favoured = SweepTrend.Favoured(result),
             Assumptions = [("seeds", NoVerdictText.OnSeeds(result, gap ?? trend.Steepest))],
@@ -80,7 +80,7 @@ internal sealed class CurveText(ScenarioResult result)
         if (limits.Applies && result is { HasDefaultMetric: true, Curve: null or { Levels: [] } })
             return [limits.Binding.Metric];
         bool isNamed = result.NamesMetric && CurveLine.NumericFactor(result) is not null;
-        return ShownMetrics.OfCurve(result).OrderBy(metric => isNamed && !result.Decides.Contains(metric));
+        return ReportedMetrics.OfCurve(result).OrderBy(metric => isNamed && !result.Decides.Contains(metric));
     }
 
     /// <summary>An upgrade's incorrect seals and halts, which are told whether or not they decide.</summary>
@@ -92,10 +92,10 @@ internal sealed class CurveText(ScenarioResult result)
     }
 
     /// <param name="verdicts">Null if the values are the verdict.</param>
-    private Claims WithLines(Prose? verdicts)
+    private AnswerContent WithLines(RichText? verdicts)
     {
         if (!result.JudgesMetrics) return new();
-        Claims claims = new() { Counted = CountedProblems };
+        AnswerContent claims = new() { Counted = CountedProblems };
         return verdicts is null ? claims with { Verdict = [.. Sentences] }
             : claims with { Verdict = [verdicts], Evidence = [.. Sentences] };
     }
@@ -121,7 +121,7 @@ internal sealed class CurveText(ScenarioResult result)
     private string? Verdict(Contrast? gap)
     {
         if (gap is not { IsSignificant: true }) return null;
-        ReadoutNames names = new(result);
+        DisplayNames names = new(result);
         return $"{names.Set(gap.Set)} differs significantly from {names.Set(gap.Reference)} in "
             + $"{names.Metric(gap.Metric)}{MetricFormatter.Under(gap, result)}.";
     }

@@ -1,6 +1,6 @@
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
@@ -25,7 +25,7 @@ internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, stri
 
     public bool HasEveryLine => Told.Length == lines.Length;
 
-    private Tally? Counted => result.Divergence is null ? null : Tally.Of(metric);
+    private CountedRate? Counted => result.Divergence is null ? null : CountedRate.Of(metric);
 
     private CurveLine[] Told => field ??= lines.Length <= MostLines ? lines
         : [.. lines.GroupBy(StrategyOf).SelectMany(Extremes).Distinct()];
@@ -33,32 +33,32 @@ internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, stri
     /// <summary>Whether the list's heading can name the levels of all its values.</summary>
     private bool SharesStops => Counted is null && !Told.Any(IsFlat) && Told.DistinctBy(Levels).Count() == 1;
 
-    public Prose Text()
+    public RichText Text()
     {
         CurveLine[][] items = [.. Told.GroupBy(line => Values(line) + Verdict(line)).Select(same => same.ToArray())];
-        Prose text = items is [var only] ? Sentence(only) : Join("\n  ", items.Select(Item).Prepend(Heading()));
+        RichText text = items is [var only] ? Sentence(only) : Join("\n  ", items.Select(Item).Prepend(Heading()));
         return HasEveryLine ? text : text + "\n  The other lines end between these.";
     }
 
     private string Levels(CurveLine line) => SweepLabels.Listed([.. Stops(line).Select(point => point.Level)]);
 
-    private Prose Sentence(CurveLine[] alike)
+    private RichText Sentence(CurveLine[] alike)
     {
         string with = alike[0].Name is "" ? "" : $"with {CurveLine.Names(alike)}, ";
         string subject = MetricFormatter.Capitalized(with + Subject());
         return $"{subject} {Verb()}{Values(alike[0], NamesAxis)}{Verdict(alike[0])}.";
     }
 
-    private Prose Heading()
+    private RichText Heading()
     {
         string axis = SharesStops ? $"at {Levels(Told[0])}" : $"by {SweepLabels.Axis(Told[0].Points[0].Level)}";
         return $"{MetricFormatter.Capitalized(Subject())}, {axis}:";
     }
 
-    private Prose Item(CurveLine[] alike)
+    private RichText Item(CurveLine[] alike)
     {
         CurveLine line = alike[0];
-        Prose values = SharesStops ? Joined(Stops(line).Select(point => Words(point.Set)), "and") : Values(line);
+        RichText values = SharesStops ? Joined(Stops(line).Select(point => Words(point.Set)), "and") : Values(line);
         return $"{CurveLine.Names(alike)}: {values}{Verdict(line)}";
     }
 
@@ -67,7 +67,7 @@ internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, stri
         if (Counted is { Rate.DependsOnWindow: true } rate)
             return rate.Event + MetricFormatter.Under(condition, result, metric);
         if (Counted is { } tally) return tally.Event + MetricFormatter.Under(condition, result);
-        return new ReadoutNames(result).Metric(metric) + CompressionText.ClockOf(result, metric)
+        return new DisplayNames(result).Metric(metric) + CompressionText.ClockOf(result, metric)
             + MetricFormatter.Under(condition, result, metric);
     }
 
@@ -78,21 +78,21 @@ internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, stri
     }
 
     /// <summary>For instance <c>in 2 of 10 runs at 1% and in 9 of 10 at 10%</c>.</summary>
-    private Prose Values(CurveLine line, bool namesAxis = false)
+    private RichText Values(CurveLine line, bool namesAxis = false)
     {
         (string set, FactorLevel level) = Stops(line)[0];
-        Prose first = Words(set, hasNoun: true);
+        RichText first = Words(set, hasNoun: true);
         if (IsFlat(line))
             return $"{first} at every level{(namesAxis ? $" {SweepLabels.Span(level, Stops(line)[^1].Level)}" : "")}";
-        Prose start = $"{first} at {(namesAxis ? SweepLabels.InWords(level) : SweepLabels.Brief(level))}";
-        IEnumerable<Prose> rest =
+        RichText start = $"{first} at {(namesAxis ? SweepLabels.InWords(level) : SweepLabels.Brief(level))}";
+        IEnumerable<RichText> rest =
             Stops(line).Skip(1).Select(one => Say($"{Words(one.Set)} at {SweepLabels.Brief(one.Level)}"));
         return Joined(rest.Prepend(start), "and");
     }
 
-    private Prose Words(string set, bool hasNoun = false)
+    private RichText Words(string set, bool hasNoun = false)
     {
-        Prose value = cells.Words(metric, set, condition);
+        RichText value = cells.Words(metric, set, condition);
         if (Counted is not { } tally || cells.Of(metric, set, condition) is null) return value;
         return $"in {value}{(hasNoun ? $" {tally.NounFor(0)}" : "")}";
     }

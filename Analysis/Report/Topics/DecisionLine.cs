@@ -4,14 +4,14 @@ using static FlowSim.Analysis.Report.Strings;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>States a decision. It gives the result, and no order.</summary>
-internal sealed class DecisionLine(ScenarioResult result, Decision decision, ReadoutNames names)
+internal sealed class DecisionLine(ScenarioResult result, Decision decision, DisplayNames names)
 {
     public const string InFlowGo = "In today's flow-go, ";
 
     /// <summary>Of more winners, it names the first and counts the others.</summary>
     private const int MostWinners = 3;
 
-    private readonly string[] leaders = ReadoutLeads.Leaders(result, decision);
+    private readonly string[] leaders = RankingLeaders.Leaders(result, decision);
 
     /// <summary>Whether the decision is only among the sets that flow-go has.</summary>
     public bool IsInFlowGo { get; init; }
@@ -20,7 +20,7 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
 
     /// <summary>Whether it says if any set beats the baseline. A study of divergence asks how safe each set is instead,
     /// and a baseline that is ruled out leaves nothing to say unless some set can replace it.</summary>
-    private bool IsAboutBaseline => ReadoutLeads.StartsFromBaseline(result, decision)
+    private bool IsAboutBaseline => RankingLeaders.StartsFromBaseline(result, decision)
         && (decision.Standing.Candidate is not null
             || decision.PlaceOf(decision.Standing.Baseline).Place < SetPlace.BreaksLimit);
 
@@ -142,7 +142,7 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Rea
         return $"{Scope}{name} is best{LimitToEligible()}{Qualify()}.";
     }
 
-    private bool Diverges(string set) => ReadoutLeads.CountsRuns(result)
+    private bool Diverges(string set) => RankingLeaders.CountsRuns(result)
         && result.Divergence!.Arms.Any(arm => arm.Set == set && arm.RunsWithDivergence.Events > 0);
 
     private string SayQualifies()

@@ -10,19 +10,19 @@ internal static class DecisionText
 {
     private const string Another = "name another metric under 'decides'";
 
-    public static Claims Of(ScenarioResult result, ScenarioResult marked)
+    public static AnswerContent Of(ScenarioResult result, ScenarioResult marked)
     {
         Decision decision = result.Decision!;
-        Claims claims = new()
+        AnswerContent claims = new()
         {
             Drawbacks = DrawbackText.Lines(result, result.Drawbacks),
             Notes = [.. Unrated(result), .. Model(result)],
         };
         if (result.HasUntestedSet) return claims;
         if (AnswerSubjects.HasNoRisk(result))
-            return new Claims { Verdict = [DivergenceText.Conclusion(marked.Divergence!)] };
+            return new AnswerContent { Verdict = [DivergenceText.Conclusion(marked.Divergence!)] };
 
-        return claims + (result.HasDefaultMetric ? JudgeLimits(result, marked) : Rank(result)) + new Claims
+        return claims + (result.HasDefaultMetric ? JudgeLimits(result, marked) : Rank(result)) + new AnswerContent
         {
             Assumptions = [DefaultMetric(result)],
             Details = LimitText.Exclusions(result, decision.Ranking),
@@ -30,33 +30,33 @@ internal static class DecisionText
     }
 
     /// <summary>A file with only limits asks which sets meet them, and for no ranking.</summary>
-    private static Claims JudgeLimits(ScenarioResult result, ScenarioResult marked)
+    private static AnswerContent JudgeLimits(ScenarioResult result, ScenarioResult marked)
     {
         Decision decision = result.Decision!;
-        Claims claims = new() { Favoured = [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)] };
+        AnswerContent claims = new() { Favoured = [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)] };
         if (!new LimitRange(result).Applies)
         {
             return LimitText.Answer(marked, marked.Decision!) is { } verdict ? claims with { Verdict = [verdict] }
-                : new Readout(result, decision).Write();
+                : new RankingWriter(result, decision).Write();
         }
 
         // The sweep's opening has the verdict.
         return claims with
         {
-            Evidence = [.. new CurveText(result).Sentences, .. Readout.ListExcluded(result, decision, new(result))],
+            Evidence = [.. new CurveText(result).Sentences, .. RankingWriter.ListExcluded(result, decision, new(result))],
         };
     }
 
-    private static Claims Rank(ScenarioResult result)
+    private static AnswerContent Rank(ScenarioResult result)
     {
         Decision decision = result.Decision!;
         DowntimeText downtime = new(result);
 
         // Operators who ask for the least downtime must choose among what flow-go has.
         Decision? present = downtime.AsksAboutToday && result.BestInFlowGo is { Ranking.Count: > 1 } best ? best : null;
-        Readout readout = new(result, present ?? decision) { IsInFlowGo = present is not null };
+        RankingWriter readout = new(result, present ?? decision) { IsInFlowGo = present is not null };
         bool hasPair = result.Divergence is null || !RejoinText.LeavesNoPair(result, result.Sets);
-        return readout.Write(new DrawbackSummary(result).Text()) + new Claims
+        return readout.Write(new DrawbackSummary(result).Text()) + new AnswerContent
         {
             Verdict = [present is null ? readout.NameBestInFlowGo() : null, NameAlternative(result)],
             Evidence =
@@ -81,14 +81,14 @@ internal static class DecisionText
             : null;
 
     /// <summary>Says which metric ranks the sets, if the scenario names none; otherwise null.</summary>
-    public static (string Label, Prose? Text) DefaultMetric(ScenarioResult result) =>
+    public static (string Label, RichText? Text) DefaultMetric(ScenarioResult result) =>
         ("ranking", !result.HasDefaultMetric ? null
             : $"Ranked by {result.PrimaryMetrics[0]}, because the scenario has no 'decides'.");
 
     /// <summary>The sets that the decision's sentence may call better, ahead, best or equivalent.</summary>
     public static string[] Favoured(ScenarioResult result, Decision decision) =>
     [
-        .. ReadoutLeads.Recommended(result, decision),
+        .. RankingLeaders.Recommended(result, decision),
         .. decision.At(SetPlace.Unbeaten).Where((set, i) =>
             i == 0 || IsAbout(decision, set) || decision.Outcome is not DecisionOutcome.Inconclusive)
             .Except(decision.FalseGains.Select(gain => gain.Set)),
@@ -119,7 +119,7 @@ internal static class DecisionText
         [.. decision.At(SetPlace.LimitUnconfirmed).Where(set => decision.Beats(set, decision.Winners[0]))];
 
     private static IEnumerable<string> Unrated(ScenarioResult result) => result.Estimates
-        .Any(one => one.VersusBaseline is { Verdict: Claim.Differs, IsDirected: true, IsMixed: false })
+        .Any(one => one.VersusBaseline is { Verdict: VerdictKind.Differs, IsDirected: true, IsMixed: false })
         ? ["A set that stalls more (latencies over 10 s) gets no 'better' in per-view or per-block metrics."]
         : [];
 

@@ -10,11 +10,11 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
 {
     private const int MostSets = 5, FewestSpared = 2;
 
-    private static readonly (Tally Tally, string Predicate)[] Harms =
-        [(Tally.Halts, "halted"), (Tally.IncorrectSeals, "sealed an incorrect result")];
+    private static readonly (CountedRate Tally, string Predicate)[] Harms =
+        [(CountedRate.Halts, "halted"), (CountedRate.IncorrectSeals, "sealed an incorrect result")];
 
     /// <summary>The kinds of start to count, such as rejoins.</summary>
-    private Tally[] Starts { get; init; } = [];
+    private CountedRate[] Starts { get; init; } = [];
 
     private IReadOnlyList<string> Deciding { get; init; } = [];
 
@@ -51,22 +51,22 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
         .Where(tally => Listed.Any(arm => Occurs(tally, arm))).Select(tally => tally.Code!)];
 
     /// <summary>Null unless the answer counts the divergence of several sets, and some node diverged.</summary>
-    public static DivergenceCounts? Of(ScenarioResult result, ReadoutNames names)
+    public static DivergenceCounts? Of(ScenarioResult result, DisplayNames names)
     {
-        if (result.Sets.Count < 2 || !ReadoutLeads.CountsRuns(result)) return null;
+        if (result.Sets.Count < 2 || !RankingLeaders.CountsRuns(result)) return null;
         if (!result.Divergence!.Arms.Any(HasDiverged)) return null;
         return new DivergenceCounts(result.Divergence, arm => names.Set(arm.Set))
         {
-            Starts = [.. ShownMetrics.OfUpgrade(result).Select(Tally.Of).Where(one => one?.Rate is not null)!],
+            Starts = [.. ReportedMetrics.OfUpgrade(result).Select(CountedRate.Of).Where(one => one?.Rate is not null)!],
             Deciding = result.Decides,
             Preferred = [result.Sets[0], result.Decision?.Ranking[0].Set, result.BestInFlowGo?.Ranking[0].Set],
         };
     }
 
-    public Prose Text()
+    public RichText Text()
     {
-        Prose?[] lines = [AnswerLines.List(Heading(), Listed.Select(Item)), WithoutDivergence(), Unknown(), BaseCase()];
-        return Prose.Join("\n", lines.OfType<Prose>());
+        RichText?[] lines = [AnswerLines.List(Heading(), Listed.Select(Item)), WithoutDivergence(), Unknown(), BaseCase()];
+        return RichText.Join("\n", lines.OfType<RichText>());
     }
 
     private string Heading()
@@ -81,19 +81,19 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
         return $"{start} with {Joined(Listed.Select(nameOf), "and")}";
     }
 
-    private Prose Item(DivergenceArm arm)
+    private RichText Item(DivergenceArm arm)
     {
-        Tally[] starts = Array.FindAll(Starts, tally => Occurs(tally, arm));
-        List<Prose> facts = [];
-        if (Deciding.Contains(Tally.DivergedRuns.Metric) || !starts.Any(tally => Deciding.Contains(tally.Metric)))
-            facts.Add(Tally.DivergedRuns.Words(arm) + FrequencyText.Roles(arm));
+        CountedRate[] starts = Array.FindAll(Starts, tally => Occurs(tally, arm));
+        List<RichText> facts = [];
+        if (Deciding.Contains(CountedRate.DivergedRuns.Metric) || !starts.Any(tally => Deciding.Contains(tally.Metric)))
+            facts.Add(CountedRate.DivergedRuns.Words(arm) + FrequencyText.Roles(arm));
         facts.AddRange(starts.Select(tally => tally.Words(arm) + CalculatedRisk(tally, arm)));
-        foreach ((Tally tally, string predicate) in Harms.Where(harm => Occurs(harm.Tally, arm)))
+        foreach ((CountedRate tally, string predicate) in Harms.Where(harm => Occurs(harm.Tally, arm)))
             facts.Add($"{tally.Words(arm)} {predicate}");
-        return $"{nameOf(arm)}{Condition(arm)}: {Prose.Join("; ", facts)}";
+        return $"{nameOf(arm)}{Condition(arm)}: {RichText.Join("; ", facts)}";
     }
 
-    private static Prose CalculatedRisk(Tally tally, DivergenceArm arm)
+    private static RichText CalculatedRisk(CountedRate tally, DivergenceArm arm)
     {
         if (ResultCells.CalculatedRisk(tally.Rate!, arm) is not { } risk) return "";
         return $" (calculated risk: {risk.Words})";
@@ -145,11 +145,11 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
     /// <summary>It orders the sets whose counts are equal.</summary>
     private double? HighestRisk(DivergenceArm arm) => Starts.Max(tally => arm.CalculatedRisk(tally.Rate!)?.Value);
 
-    private static bool Occurs(Tally tally, DivergenceArm arm) => tally.In(arm)?.Events > 0;
+    private static bool Occurs(CountedRate tally, DivergenceArm arm) => tally.In(arm)?.Events > 0;
 
-    private static bool HasDiverged(DivergenceArm arm) => Occurs(Tally.DivergedRuns, arm);
+    private static bool HasDiverged(DivergenceArm arm) => Occurs(CountedRate.DivergedRuns, arm);
 
-    private static bool IsOpen(DivergenceArm arm) => Tally.DivergedRuns.MayHideEvents(arm);
+    private static bool IsOpen(DivergenceArm arm) => CountedRate.DivergedRuns.MayHideEvents(arm);
 
     private static bool IsLucky(DivergenceArm arm) => UpgradeFindings.Unharmed(arm) > 0;
 }

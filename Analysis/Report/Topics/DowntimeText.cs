@@ -2,7 +2,7 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
 
@@ -19,7 +19,7 @@ internal sealed class DowntimeText(ScenarioResult result)
     private string Best => InFlowGo.Ranking[0].Set;
 
     /// <summary>The expected-downtime sentence of a single-arm study; null without condition probabilities.</summary>
-    public Prose? OfOneArm() => result.Downtime is null ? null
+    public RichText? OfOneArm() => result.Downtime is null ? null
         : Say($"The expected downtime is {Value(result.Sets[0])} per upgrade.");
 
     /// <summary>Whether downtime is the only primary metric, and only some arms need changes to flow-go.</summary>
@@ -27,7 +27,7 @@ internal sealed class DowntimeText(ScenarioResult result)
         && result.IsInFlowGo(Best) && !result.Sets.All(result.IsInFlowGo);
 
     /// <summary>Compares the best change to flow-go with the best arm without one; null if there is none.</summary>
-    public Prose? BestChange()
+    public RichText? BestChange()
     {
         string? changed = result.Decision!.Ranking.Where(one => one.IsEligible).Select(one => one.Set)
             .FirstOrDefault(set => !result.IsInFlowGo(set) && !FailsMore(result.Decision, set));
@@ -65,7 +65,7 @@ internal sealed class DowntimeText(ScenarioResult result)
             + " more often.";
 
     /// <summary>For each condition, the probability at which another arm becomes best, if any.</summary>
-    public IEnumerable<Prose> BreakEvens()
+    public IEnumerable<RichText> BreakEvens()
     {
         if (result.Downtime is not { } terms || !terms.Contests.Any(contest => contest.Arms.Count > 1)) yield break;
         foreach (BreakEven one in terms.BreakEvens.DistinctBy(one => (one.Condition, one.Below, one.Above)))
@@ -87,7 +87,7 @@ internal sealed class DowntimeText(ScenarioResult result)
     }
 
     /// <summary>What the expected downtime and its intervals assume.</summary>
-    public IEnumerable<Prose> Notes()
+    public IEnumerable<RichText> Notes()
     {
         if (result.Downtime is { } terms)
         {
@@ -96,18 +96,18 @@ internal sealed class DowntimeText(ScenarioResult result)
                     + ". Changing them needs no new "
                 + "runs.";
         }
-        else if (result.Decision is null || ShownMetrics.MainMetric(result) != Metric) yield break;
+        else if (result.Decision is null || ReportedMetrics.MainMetric(result) != Metric) yield break;
 
         if (result.HaltRisk?.Arms.All(arm => arm.DirectBecause is null) == true) yield break;
         Measurement[] runs =
             [.. result.Samples.Where(sample => sample.Scope.Condition is null).SelectMany(sample => sample.Runs)];
         yield return "The intervals of expected downtime allow for an outage that no run showed. It is assumed to last "
-            + Say($"{Figure.Duration(OutageLength.Unseen(runs))} (")
+            + Say($"{FormattedValue.Duration(OutageLength.Unseen(runs))} (")
             + (OutageLength.Seen(runs) is null ? "a recovery's expected length" : "the mean of those seen")
             + "), or as long as the set's worst run. A rare outage that is much longer is not covered.";
     }
 
     private static bool FailsMore(Decision decision, string set) => decision.FailsMore.Any(one => one.Set == set);
 
-    private Prose Value(string set) => new ResultCells(result).Words(Metric, set);
+    private RichText Value(string set) => new ResultCells(result).Words(Metric, set);
 }

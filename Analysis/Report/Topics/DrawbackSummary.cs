@@ -18,12 +18,12 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         "publication-delay-p1", "target-view-duration", "at-max-view-duration", "controller-iae",
     ];
 
-    private readonly ReadoutNames names = new(result, isMarked: false);
+    private readonly DisplayNames names = new(result, isMarked: false);
 
     public static bool IsMechanism(string metric) => Mechanisms.Contains(PeriodMetrics.Plain(metric));
 
     /// <summary>Null if nothing speaks against a leader.</summary>
-    public Prose? Text()
+    public RichText? Text()
     {
         if (result.Decision is not { } decision) return null;
         Contrast[] quoted = result.Tune is null ? new LeaderGains(result, decision).Quoted : [];
@@ -38,33 +38,33 @@ internal sealed class DrawbackSummary(ScenarioResult result)
 
     /// <summary>Every drawback of the last swept value that meets the limits, as a reader takes that value for
     /// permitted. Null without any.</summary>
-    public Prose? AtThreshold(string set)
+    public RichText? AtThreshold(string set)
     {
         Drawback[] all = [.. PeriodCosts.Of(result).Concat(result.Sweep!.Costs)
             .Where(one => one.Contrast.Set == set && IsAtThreshold(one) && one.Kind is not DrawbackKind.LargeChange)];
         Drawback[] losses = [.. Losses(all).OrderBy(one => IsMechanism(one.Contrast.Metric))];
-        IEnumerable<Prose> further = losses.Skip(MostQuoted)
+        IEnumerable<RichText> further = losses.Skip(MostQuoted)
             .GroupBy(one => one.Kind is DrawbackKind.Worse ? "worse" : ContrastText.Word(one.Contrast))
-            .Select(same => (Prose)$"also {same.Key} in {Strings.Joined(Titles(same), "and")}");
-        Prose[] items = [.. losses.Take(MostQuoted).Select(Loss), .. further, .. BesideLosses(all)];
+            .Select(same => (RichText)$"also {same.Key} in {Strings.Joined(Titles(same), "and")}");
+        RichText[] items = [.. losses.Take(MostQuoted).Select(Loss), .. further, .. BesideLosses(all)];
         return items is [] ? null : List($"Against {names.Set(set)}", items);
     }
 
     /// <summary>Sets with the same drawbacks share a list. Null without any.</summary>
-    public Prose? Lists(IEnumerable<Drawback> drawbacks)
+    public RichText? Lists(IEnumerable<Drawback> drawbacks)
     {
-        Prose[] lists =
+        RichText[] lists =
         [
             .. from own in drawbacks.GroupBy(one => one.Contrast.Set)
                let items = Items([.. own]).ToArray()
-               group (Set: own.Key, Items: items) by Prose.Concat(items) into same
+               group (Set: own.Key, Items: items) by RichText.Concat(items) into same
                select List($"Against {names.Sets(same.Select(one => one.Set))}", same.First().Items),
         ];
-        return lists is [] ? null : Prose.Join("\n", lists);
+        return lists is [] ? null : RichText.Join("\n", lists);
     }
 
     /// <summary>A single phrase needs no list.</summary>
-    private static Prose List(string heading, Prose[] items)
+    private static RichText List(string heading, RichText[] items)
     {
         if (items is [var only] && !only.Text.Contains(':')) return $"{heading}: {only}";
         return AnswerLines.List(heading, items)!;
@@ -77,7 +77,7 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         // Beside a threshold, the costs of values that the runs give no reason to choose would only distract.
         bool hasNoChoice = result.Sweep is { Thresholds: [_, ..] } && decision.Standing.Candidate is null
             && decision.Outcome is DecisionOutcome.Equivalent or DecisionOutcome.Inconclusive;
-        return hasNoChoice ? [] : inFlowGo.Concat(ReadoutLeads.Named(result, decision));
+        return hasNoChoice ? [] : inFlowGo.Concat(RankingLeaders.Named(result, decision));
     }
 
     private bool IsAtThreshold(Drawback one) => result.Sweep is { } sweep && sweep.Thresholds.Contains(one.Contrast.Set)
@@ -90,12 +90,12 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         if (one.Kind is DrawbackKind.LargeChange || !DrawbackText.IsTold(one)) return false;
         if (!IsDeciding(one)) return one.Kind is not DrawbackKind.NotSignificant && !IsMechanism(one.Contrast.Metric);
         // The counts of divergence and of problems have lines of their own.
-        if (Tally.Of(one.Contrast.Metric) is not null) return false;
+        if (CountedRate.Of(one.Contrast.Metric) is not null) return false;
         return one.Kind is not DrawbackKind.NotSignificant || one.Contrast.IsSuspect || one.Contrast.IsCostOfChange;
     }
 
     private bool IsDeciding(Drawback one) =>
-        ShownMetrics.Deciding(result).Contains(PeriodMetrics.Plain(one.Contrast.Metric));
+        ReportedMetrics.Deciding(result).Contains(PeriodMetrics.Plain(one.Contrast.Metric));
 
     /// <summary>Whether the line on a gain has a drawback already, as in a trade-off.</summary>
     private static bool Tells(Contrast gain, Drawback drawback)
@@ -114,16 +114,16 @@ internal sealed class DrawbackSummary(ScenarioResult result)
             .DistinctBy(one => PeriodMetrics.Plain(one.Contrast.Metric)),
     ];
 
-    private IEnumerable<Prose> Items(Drawback[] own)
+    private IEnumerable<RichText> Items(Drawback[] own)
     {
         Drawback[] losses = Losses(own);
         if (losses is [var gravest, ..]) yield return Loss(gravest);
         if (losses.Skip(1).Where(one => one.Kind is DrawbackKind.Worse).ToArray() is [_, ..] others)
             yield return $"also worse in {Metrics(others)}";
-        foreach (Prose item in BesideLosses(own)) yield return item;
+        foreach (RichText item in BesideLosses(own)) yield return item;
     }
 
-    private IEnumerable<Prose> BesideLosses(Drawback[] own)
+    private IEnumerable<RichText> BesideLosses(Drawback[] own)
     {
         if (Array.FindAll(own, one => one.Kind is DrawbackKind.RareHarm) is [_, ..] rare)
             yield return $"rare runs are worse in {Metrics(rare)}";
@@ -131,12 +131,12 @@ internal sealed class DrawbackSummary(ScenarioResult result)
             yield return DrawbackText.MoreBlocks(blocks.Contrast) + Than(blocks.Contrast);
     }
 
-    private Prose Loss(Drawback drawback)
+    private RichText Loss(Drawback drawback)
     {
         Contrast loss = drawback.Contrast;
         if (new ResultCells(result).Of(loss.Metric, loss.Set, loss.Condition) is not { } own)
             return $"worse in {Metrics([drawback])}";
-        Prose values = LeaderGains.Values(result, loss, names);
+        RichText values = LeaderGains.Values(result, loss, names);
         if (drawback.Kind is DrawbackKind.NotSignificant) return $"{values} ({ContrastText.Word(loss)})";
         if (drawback.IsOffSchedule)
             return $"epochs end {own.Words} {(loss.SetValue < 0 ? "early" : "late")}"

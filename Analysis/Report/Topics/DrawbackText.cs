@@ -1,6 +1,6 @@
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 internal static class DrawbackText
 {
     /// <summary>A sentence for each drawback. Sets with the same one share it.</summary>
-    public static IEnumerable<Prose> Lines(ScenarioResult result, IReadOnlyList<Drawback> drawbacks) =>
+    public static IEnumerable<RichText> Lines(ScenarioResult result, IReadOnlyList<Drawback> drawbacks) =>
         from same in drawbacks.Where(IsTold).GroupBy(one => Line(result, one, ""))
         let sets = same.Select(one => one.Contrast.Set).Distinct()
         select Line(result, same.First(), Strings.Capped(sets, "and"));
@@ -20,10 +20,10 @@ internal static class DrawbackText
         || contrast.Metric == WindowMetrics.IncorrectSeal.Name;
 
     /// <summary>The work that a higher block rate adds.</summary>
-    public static Prose MoreBlocks(Contrast rate) =>
+    public static RichText MoreBlocks(Contrast rate) =>
         $"{MetricFormatter.Percent(rate.Difference!.Value / rate.ReferenceValue!.Value)} more blocks to execute";
 
-    private static Prose Line(ScenarioResult result, Drawback drawback, string sets)
+    private static RichText Line(ScenarioResult result, Drawback drawback, string sets)
     {
         Contrast contrast = drawback.Contrast;
         MetricFormatter names = new(result.Labelled(contrast.Metric), []);

@@ -9,12 +9,12 @@ namespace FlowSim.Analysis.Report;
 internal static class ExpectationText
 {
     /// <summary>Beside a primary metric, expectations that are met only support its verdict.</summary>
-    public static Claims Of(ScenarioResult result) => result.JudgesMetrics && !Misses(result).Any()
+    public static AnswerContent Of(ScenarioResult result) => result.JudgesMetrics && !Misses(result).Any()
         ? new() { Evidence = [Sentence(result)] }
         : new() { Verdict = [Sentence(result)] };
 
     /// <summary>Null without expectations.</summary>
-    private static Prose? Sentence(ScenarioResult result)
+    private static RichText? Sentence(ScenarioResult result)
     {
         if (Misses(result).ToArray() is [_, ..] misses) return Missed(result, misses);
         if (result.Expectations is []) return null;
@@ -35,7 +35,7 @@ internal static class ExpectationText
         IGrouping<(string Bound, bool IsUnknown), ResultProblem>[] bounds = [.. misses
             .GroupBy(one => (ProblemFindings.BoundOf(one), IsUnknown: one.Bound?.Verdict is BoundVerdict.Unknown))
             .OrderBy(same => same.Key.IsUnknown)];
-        string where = new Places(result, new ReadoutNames(result, isMarked: false))
+        string where = new Places(result, new DisplayNames(result, isMarked: false))
             .Locate([.. bounds[0].Select(one => new FindingScope(one.Set, one.Condition))]);
         int unknown = bounds.Skip(1).Count(same => same.Key.IsUnknown), missed = bounds.Length - 1 - unknown;
         string more = (missed > 0 ? Invariant($", and {missed} more did not hold") : "")

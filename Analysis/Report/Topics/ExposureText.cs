@@ -1,7 +1,7 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.ExposureFigures;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.ExposureValues;
+using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
@@ -9,25 +9,25 @@ namespace FlowSim.Analysis.Report;
 internal static class ExposureText
 {
     /// <summary>The claims on an upgrade in which an execution node could diverge; otherwise null.</summary>
-    public static Claims? Of(ScenarioResult result)
+    public static AnswerContent? Of(ScenarioResult result)
     {
-        if (!result.Subject.IsOfUpgrade() || !ShownMetrics.CountsExposure(result)) return null;
+        if (!result.Subject.IsOfUpgrade() || !ReportedMetrics.CountsExposure(result)) return null;
         DivergenceResult rates = result.Divergence!;
         ArmExposure[] arms =
             [.. rates.Arms.Select(arm => arm.Exposure).OfType<ArmExposure>().Where(arm => !arm.IsZero)];
         if (arms.Length == 0) return null;
-        Prose[] sentences = [.. new[] { Behind(rates), NoExposure(arms), BugAlone(arms) }.OfType<Prose>()];
-        Prose?[] risks = sentences.Length == 0 ? [] : [Prose.Join(" ", sentences)];
+        RichText[] sentences = [.. new[] { Behind(rates), NoExposure(arms), BugAlone(arms) }.OfType<RichText>()];
+        RichText?[] risks = sentences.Length == 0 ? [] : [RichText.Join(" ", sentences)];
         bool isAsked = IsAsked(result) && result.Runs > 1;
         bool hasDiverged = arms.Any(arm => arm is { GrowsWithWindow: true, Diverged.Value: > 0 });
         bool isPeriodTold = result.Runs > 1 && (isAsked || hasDiverged);
-        bool isInResults = ShownMetrics.ShowsExposure(result);
+        bool isInResults = ReportedMetrics.ShowsExposure(result);
         ExposureTable table = new(result);
-        return new Claims
+        return new AnswerContent
         {
             Assumptions =
             [
-                .. Periods(rates, arms).Where(_ => isPeriodTold).Select(text => ("period", (Prose?)text)),
+                .. Periods(rates, arms).Where(_ => isPeriodTold).Select(text => ("period", (RichText?)text)),
                 .. risks.Where(_ => isAsked && isInResults).Select(risk => ("exposure", risk)),
             ],
             Details = isAsked && isInResults ? [] : risks,
@@ -38,24 +38,24 @@ internal static class ExposureText
 
     /// <summary>Whether the answer is about how often execution nodes diverge.</summary>
     public static bool IsAsked(ScenarioResult result) =>
-        result.PrimaryMetrics is not [var main, ..] || ReadoutLeads.CountsDivergence(main);
+        result.PrimaryMetrics is not [var main, ..] || RankingLeaders.CountsDivergence(main);
 
     /// <summary>How far behind the exposed starts were, which decides their risk.</summary>
-    private static Prose? Behind(DivergenceResult rates)
+    private static RichText? Behind(DivergenceResult rates)
     {
         RiskCurve[] curves = RiskCurve.Of(rates);
         if (curves.Length == 0) return null;
         double[] times = [.. curves.SelectMany(curve => curve.Starts).Select(one => one.SecondsBehind)];
-        Prose[] ends = [Time(times.Min()), Time(times.Max())];
-        Prose range = Prose.Join(" to ", ends.Distinct());
+        RichText[] ends = [Time(times.Min()), Time(times.Max())];
+        RichText range = RichText.Join(" to ", ends.Distinct());
         return Say($"Exposed starts were {range} behind")
             + (curves is [var only] ? Say($"; {Risks(only)}.") : " the activation.");
     }
 
     /// <summary>The risk for a minute, an hour and a day behind, up to the first that is all but certain.</summary>
-    private static Prose Risks(RiskCurve curve)
+    private static RichText Risks(RiskCurve curve)
     {
-        List<Prose> parts = [];
+        List<RichText> parts = [];
         foreach (double time in (double[])[RiskCurve.Minute, RiskCurve.Hour, RiskCurve.Day])
         {
             double risk = curve.At(time);
@@ -64,7 +64,7 @@ internal static class ExposureText
         }
 
         return Say($"at {Notation.ChunkRate.Text(curve.ChunksPerSecond)}, the calculated risk is ")
-            + Prose.Join(", ", parts);
+            + RichText.Join(", ", parts);
     }
 
     private static string? BugAlone(ArmExposure[] arms) => arms.Any(arm => arm.HasOtherExposure)

@@ -4,7 +4,7 @@ using static FlowSim.Analysis.Report.Strings;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Says in how many runs or starts of the only set something happened, under each condition.</summary>
-internal sealed class FrequencyText(DivergenceResult result, Tally tally)
+internal sealed class FrequencyText(DivergenceResult result, CountedRate tally)
 {
     /// <summary>Of more conditions that differ in their counts, it gives the first, the best and the worst.</summary>
     private const int MostConditions = 3;
@@ -15,10 +15,10 @@ internal sealed class FrequencyText(DivergenceResult result, Tally tally)
     public bool IsComplete => arms.Length <= MostConditions;
 
     /// <summary>The runs in which nodes diverged, with one set or several.</summary>
-    public static Prose Of(DivergenceResult result)
+    public static RichText Of(DivergenceResult result)
     {
         if (result.Arms.All(arm => arm.Set == result.Arms[0].Set))
-            return new FrequencyText(result, Tally.DivergedRuns).Sentences();
+            return new FrequencyText(result, CountedRate.DivergedRuns).Sentences();
         return new DivergenceCounts(result, arm => arm.OwnName + (arm.Drawback is null ? "" : ArmLabels.NotInFlowGo))
             .Text();
     }

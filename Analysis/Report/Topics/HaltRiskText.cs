@@ -1,5 +1,5 @@
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
 
@@ -11,21 +11,21 @@ internal static class HaltRiskText
     private static readonly double[] Listed = [0.0001, 0.001, 0.01, 0.1, 1];
 
     /// <summary>The estimates and their assumptions; null without any.</summary>
-    public static Claims? Of(ScenarioResult result)
+    public static AnswerContent? Of(ScenarioResult result)
     {
         if (result.HaltRisk is not { Estimated: [_, ..] arms } risk) return null;
         ArmHaltRisk? only = Only(result);
         SummaryTable table = Table(result, arms);
-        return new Claims
+        return new AnswerContent
         {
             Verdict = [only is null ? null : Answer(only.AsWritten!)],
             Reasons = [Basis(result), .. Safest(result, arms)],
-            Assumptions = risk.BreakEvens.Select(one => ("release", (Prose?)Text(one))),
+            Assumptions = risk.BreakEvens.Select(one => ("release", (RichText?)Text(one))),
             Tables = [table],
             Key = only is null ? null : WithWrittenShare(table, arms),
         };
 
-        Prose Text(ShareBreakEven one) => $"Break-even{(one.IsAmongFlowGo ? " on today's flow-go" : "")}"
+        RichText Text(ShareBreakEven one) => $"Break-even{(one.IsAmongFlowGo ? " on today's flow-go" : "")}"
             + (ShareBreakEven.ConditionOf(result, arms) is ArmHaltRisk.ByChance ? $", {ArmHaltRisk.ByChance}"
                 : MetricFormatter.Under(result.Conditions[0], result))
             + Say($": above {Notation.Risk.Text(one.Share)} of chunks, {one.Above} ")
@@ -46,17 +46,17 @@ internal static class HaltRiskText
     public static string Assumptions(ArmHaltRisk[] arms) =>
         "The estimates count critical chunks, which would halt sealing if they changed. They assume that chunks change "
         + "independently" + (arms.Select(arm => arm.OutageSeconds).OfType<double>()
-            .Select(seconds => Figure.Duration(seconds).Words).Distinct().ToArray()
+            .Select(seconds => FormattedValue.Duration(seconds).Words).Distinct().ToArray()
             is [_, ..] outages
             ? $", and that a halt lasts {Joined(outages, "or")}"
             : "")
         + ". Their intervals assume a cap: all chunks that a run had unsealed during the restarts, plus 30 s.";
 
-    private static Prose Answer(ShareRisk at)
+    private static RichText Answer(ShareRisk at)
     {
-        var risk = Figure.Of(at.Risk, Notation.Risk);
-        Prose downtime = at.DowntimeSeconds is not { } down ? ""
-            : Say($", and the expected downtime {Figure.Of(down, Notation.Downtime)}");
+        var risk = FormattedValue.Of(at.Risk, Notation.Risk);
+        RichText downtime = at.DowntimeSeconds is not { } down ? ""
+            : Say($", and the expected downtime {FormattedValue.Of(down, Notation.Downtime)}");
         return $"If {Notation.Written.Text(at.Share)} of chunks change, the estimated halt risk is {risk} "
             + $"({risk.Interval(UnitAt.Both)}){downtime}.";
     }
@@ -73,18 +73,18 @@ internal static class HaltRiskText
     /// </summary>
     private static SummaryTable WithWrittenShare(SummaryTable table, ArmHaltRisk[] arms)
     {
-        List<(string Heading, Func<ShareRisk, Prose> Cell)> columns =
-            [("as written (95% CI)", at => Figure.Of(at.Risk, Notation.Risk).Compact)];
+        List<(string Heading, Func<ShareRisk, RichText> Cell)> columns =
+            [("as written (95% CI)", at => FormattedValue.Of(at.Risk, Notation.Risk).Compact)];
         if (arms.Any(arm => arm.OutageSeconds is not null)) columns.Add(("its downtime", Downtime));
         return table with
         {
             Header = ["", .. columns.Select(column => column.Heading), .. table.Header.Skip(1)],
             Cells = [.. table.Cells.Zip(arms, (row, arm) =>
-                (Prose[])[row[0], .. columns.Select(column => column.Cell(arm.AsWritten!)), .. row.Skip(1)])],
+                (RichText[])[row[0], .. columns.Select(column => column.Cell(arm.AsWritten!)), .. row.Skip(1)])],
         };
 
-        static Prose Downtime(ShareRisk at) =>
-            at.DowntimeSeconds is { } down ? Figure.Of(down, Notation.Downtime).Compact : "-";
+        static RichText Downtime(ShareRisk at) =>
+            at.DowntimeSeconds is { } down ? FormattedValue.Of(down, Notation.Downtime).Compact : "-";
     }
 
     private static SummaryTable Table(ScenarioResult result, ArmHaltRisk[] arms)
@@ -92,14 +92,14 @@ internal static class HaltRiskText
         string downtime = arms.Any(arm => arm.OutageSeconds is not null) ? " (and downtime, min)" : "";
         return new SummaryTable($"Estimated halt risk{downtime} by share of changed chunks",
             ["", "critical (cap)", .. Listed.Select(share => Notation.Risk.Text(share).Text)],
-            [.. arms.Select(arm => (Prose[])
+            [.. arms.Select(arm => (RichText[])
             [
                 (result.Conditions.Count > 1 ? MetricFormatter.Heading(arm.Condition) + PlainTable.GroupMark : "")
                     + arm.Set
                     + (result.IsInFlowGo(arm.Set) ? "" : ArmLabels.NotInFlowGo),
                 Invariant($"{arm.CriticalChunks:0.##} ({arm.MostCriticalChunks})"),
                 .. arm.ByShare.Where(at => Listed.Contains(at.Share)).Select(at => Notation.Risk.Text(at.Risk.Value)
-                    + (at.DowntimeSeconds is { } down ? Say($" ({Figure.Of(down, Notation.Downtime).Number})") : "")),
+                    + (at.DowntimeSeconds is { } down ? Say($" ({FormattedValue.Of(down, Notation.Downtime).Number})") : "")),
             ])],
             [Assumptions(arms)]);
     }

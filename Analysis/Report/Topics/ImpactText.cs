@@ -2,7 +2,7 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
@@ -12,7 +12,7 @@ internal static class ImpactText
     private const string OnlyMeans = "rollout-impact.csv has the mean latencies before and after the rollout.";
 
     /// <summary>The rollout's performance impact; null without an upgrade.</summary>
-    public static Claims? Of(ScenarioResult scenario)
+    public static AnswerContent? Of(ScenarioResult scenario)
     {
         if (scenario.Divergence is not { } result) return null;
         DivergenceArm[] arms = ArmsOf(scenario);
@@ -22,21 +22,21 @@ internal static class ImpactText
         DivergenceArm[] measured = isJudged ? [] : [.. arms.Where(arm => arm.Impact!.Measures.Count > 0)];
         string[] latencies = measured is [] ? [] : LatencySubject.OfImpact(scenario);
         Told[] told = latencies is [] ? [] : Select(scenario, measured, latencies[^1]);
-        Prose[] summary = told is [] && measured is not [] ? [OnlyMeans]
-            : [.. told.Select(one => Sentence(one, latencies)).OfType<Prose>()];
+        RichText[] summary = told is [] && measured is not [] ? [OnlyMeans]
+            : [.. told.Select(one => Sentence(one, latencies)).OfType<RichText>()];
         bool leads = scenario.Subject is AnswerSubject.Impact;
-        return new Claims
+        return new AnswerContent
         {
             Verdict = leads ? summary : [],
             Reasons = leads || !scenario.AsksVerdict ? [] : summary,
             Details = scenario.AsksVerdict ? [] : summary,
-            Assumptions = LeftOut(arms, isNamed).Select(text => ("impact", (Prose?)text)),
+            Assumptions = LeftOut(arms, isNamed).Select(text => ("impact", (RichText?)text)),
             Tables = PeriodChanges.Table(scenario),
             Values = leads ? [] : [.. told.SelectMany(CoursesOf).Distinct()],
         };
 
-        IEnumerable<Prose> CoursesOf(Told one) =>
-            latencies.SelectMany(latency => PeriodClaims.Course(one.Sample, latency, one.Where));
+        IEnumerable<RichText> CoursesOf(Told one) =>
+            latencies.SelectMany(latency => PeriodTopic.Course(one.Sample, latency, one.Where));
     }
 
     /// <summary>The arms with an impact, each marked if flow-go lacks its rules.</summary>
@@ -65,21 +65,21 @@ internal static class ImpactText
         return [.. sets.Take(1).Union(sets.TakeLast(1)), worst with { Period = Period.During }];
     }
 
-    private static Prose? Sentence(Told one, string[] latencies)
+    private static RichText? Sentence(Told one, string[] latencies)
     {
-        Prose[] clauses = [.. latencies.Select(latency => Clause(one.Sample, latency, one.Period)).OfType<Prose>()];
+        RichText[] clauses = [.. latencies.Select(latency => Clause(one.Sample, latency, one.Period)).OfType<RichText>()];
         if (clauses is [_, .., var last]) clauses[^1] = "and " + last;
         return clauses is [] ? null : Say($"{one.Period} the rollout{one.Where}, {Join(", ", clauses)}.");
     }
 
-    private static Prose? Clause(SamplePeriods sample, string latency, Period period)
+    private static RichText? Clause(SamplePeriods sample, string latency, Period period)
     {
         bool isAfter = period is Period.After;
         if (sample.In(latency, period) is not { } value || (isAfter && sample.LacksAfter)) return null;
-        Prose clause =
-            $"{MetricFormatter.SubjectOf(MetricCatalogue.Named(latency))} {PeriodClaims.Value(latency, value)}";
+        RichText clause =
+            $"{MetricFormatter.SubjectOf(MetricCatalogue.Named(latency))} {PeriodTopic.Value(latency, value)}";
         if (isAfter == sample.LacksAfter || sample.In(latency, Period.Before) is not { } before) return clause;
-        return $"{clause} vs {PeriodClaims.Value(latency, before)} before";
+        return $"{clause} vs {PeriodTopic.Value(latency, before)} before";
     }
 
     private static IEnumerable<string> LeftOut(DivergenceArm[] arms, bool isNamed)

@@ -10,8 +10,8 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     private const int MostLines = 4;
 
     private readonly ResultCells cells = new(result);
-    private readonly MetricLead[] leads = [.. ReadoutLeads.Of(result, decision)];
-    private readonly string[] leaders = ReadoutLeads.Named(result, decision);
+    private readonly MetricLead[] leads = [.. RankingLeaders.Of(result, decision)];
+    private readonly string[] leaders = RankingLeaders.Named(result, decision);
 
     /// <summary>The codes of the problems whose counts open the Answer.</summary>
     public IReadOnlyList<string> Counted { get; init; } = [];
@@ -20,27 +20,27 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     public Contrast[] Quoted => field ??=
         [.. (decision.Outcome is DecisionOutcome.TradeOff ? OfEachSide() : InEachMetric()).Take(MostLines)];
 
-    public IEnumerable<Prose> Lists(ReadoutNames names)
+    public IEnumerable<RichText> Lists(DisplayNames names)
     {
         foreach (IGrouping<string, Contrast> own in Quoted.GroupBy(gain => gain.Set))
             yield return AnswerLines.List($"For {names.Set(own.Key)}", own.Select(gain => Gain(gain, names)))!;
-        IEnumerable<Prose> ranges = Ranged().Select(lead => Range(lead, names)).OfType<Prose>();
+        IEnumerable<RichText> ranges = Ranged().Select(lead => Range(lead, names)).OfType<RichText>();
         if (AnswerLines.List("Range", ranges) is { } list) yield return list;
     }
 
     /// <summary>Both sets' values, as in <c>median finality: 1.92 s, vs 2.66 s with defaults</c>.</summary>
-    public static Prose Values(ScenarioResult result, Contrast pair, ReadoutNames names)
+    public static RichText Values(ScenarioResult result, Contrast pair, DisplayNames names)
     {
         ResultCells cells = new(result);
-        Prose own = cells.Words(pair.Metric, pair.Set, pair.Condition);
-        Prose other = cells.Words(pair.Metric, pair.Reference, pair.Condition);
+        RichText own = cells.Words(pair.Metric, pair.Set, pair.Condition);
+        RichText other = cells.Words(pair.Metric, pair.Reference, pair.Condition);
         string title = BlockTitle.Of(result, pair.Metric, pair.Condition);
         return $"{title}: {own}, vs {other} with {names.Set(pair.Reference)}";
     }
 
-    private Prose Gain(Contrast gain, ReadoutNames names)
+    private RichText Gain(Contrast gain, DisplayNames names)
     {
-        Prose values = Values(result, gain, names);
+        RichText values = Values(result, gain, names);
         if (gain.IsMixed) return values + " (but rare runs reverse this on average)";
         if (!gain.Prevails) return values + $" ({ContrastText.Word(gain)})";
         bool areReversed = (gain.Compared.Set?.Value - gain.Compared.Reference?.Value) * gain.MeanDifference < 0;
@@ -86,12 +86,12 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     }
 
     /// <summary>The set that opens the Answer has the values of each significant gain, whatever its size.</summary>
-    private bool IsCandidateAhead(Contrast gain) => gain.IsAhead && ReadoutLeads.StartsFromBaseline(result, decision)
+    private bool IsCandidateAhead(Contrast gain) => gain.IsAhead && RankingLeaders.StartsFromBaseline(result, decision)
         && (gain.Set, gain.Reference) == (decision.Standing.Candidate, decision.Standing.Baseline);
 
     /// <summary>A gain over a set that nobody would choose flatters the leader. A study of divergence compares all
     /// its sets.</summary>
-    private bool IsOverRealRival(Contrast gain) => Compared.Contains(gain.Reference) || ReadoutLeads.CountsRuns(result);
+    private bool IsOverRealRival(Contrast gain) => Compared.Contains(gain.Reference) || RankingLeaders.CountsRuns(result);
 
     /// <summary>The baseline and the leaders, or the runner-up if these are one set.</summary>
     private string[] Compared => field ??= leaders.All(set => set == decision.Standing.Baseline)
@@ -102,12 +102,12 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
 
     /// <summary>The counts that open a study of divergence do not say how many of a leader's nodes diverged.</summary>
     private bool IsUntold(Contrast gain) =>
-        !IsCounted(gain.Metric) || (Tally.Of(gain.Metric) is null && gain.SetValue > 0);
+        !IsCounted(gain.Metric) || (CountedRate.Of(gain.Metric) is null && gain.SetValue > 0);
 
     private bool IsCounted(string metric)
     {
-        if (Tally.Of(metric)?.Code is { } code) return Counted.Contains(code);
-        return ReadoutLeads.CountsRuns(result) && ReadoutLeads.IsOfDivergence(metric);
+        if (CountedRate.Of(metric)?.Code is { } code) return Counted.Contains(code);
+        return RankingLeaders.CountsRuns(result) && RankingLeaders.IsOfDivergence(metric);
     }
 
     /// <summary>For each metric, the period and condition with the largest difference.</summary>
@@ -122,16 +122,16 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     }
 
     /// <summary>Whether the only leader is worse than a set that is ruled out. Its drawbacks tell that.</summary>
-    private bool IsLoss(MetricLead lead) => leaders is [var only] && Tally.Of(lead.Metric) is null
+    private bool IsLoss(MetricLead lead) => leaders is [var only] && CountedRate.Of(lead.Metric) is null
         && result.Drawbacks.Any(one => one.Kind is DrawbackKind.Worse
             && (one.Contrast.Set, one.Contrast.Metric, one.Contrast.Condition) == (only, lead.Metric, lead.Condition));
 
     private static bool IsTied(MetricLead lead) => lead.All.All(one => one.Higher + one.Lower == 0);
 
-    private Prose? Range(MetricLead lead, ReadoutNames names)
+    private RichText? Range(MetricLead lead, DisplayNames names)
     {
         var values = (from set in result.Sets.Intersect(decision.Ranking.Select(one => one.Set))
-                      where !ReadoutLeads.StartsFromBaseline(result, decision) || Compared.Contains(set)
+                      where !RankingLeaders.StartsFromBaseline(result, decision) || Compared.Contains(set)
                       let cell = cells.Of(lead.Metric, set, lead.Condition)
                       where cell is not null
                       orderby cell.Figure?.Never?.Share,
@@ -139,7 +139,7 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
                       select (Set: set, cell.Words)).ToArray();
         if (values.Length < 2) return null;
         var (low, high) = (values[0], values[^1]);
-        Prose start = $"{BlockTitle.Of(result, lead.Metric, lead.Condition)}: {low.Words} with ";
+        RichText start = $"{BlockTitle.Of(result, lead.Metric, lead.Condition)}: {low.Words} with ";
         if (values.Any(one => !one.Words.Equals(low.Words)))
             return $"{start}{names.Set(low.Set)} to {high.Words} with {names.Set(high.Set)}";
         return start + (values.Length == result.Sets.Count ? "every set" : names.Sets(values.Select(one => one.Set)));

@@ -39,7 +39,7 @@ internal sealed class LimitRange(ScenarioResult result)
         var alike = Lines.GroupBy(line => string.Join("; ", Clauses(line.Points, key: null))).ToArray();
         if (alike.Length > 1)
         {
-            IEnumerable<Prose> items = alike.Select(same => Prose.Say($"{CurveLine.Names(same)}: {same.Key}"));
+            IEnumerable<RichText> items = alike.Select(same => RichText.Say($"{CurveLine.Names(same)}: {same.Key}"));
             return AnswerLines.List($"{subject}, by {key}", items)!.Text;
         }
 

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>States which limitations an upgrade mechanism has, and which repair removes them.</summary>
 internal static class LimitationsText
 {
-    public static Claims Of(ScenarioResult scenario, LimitationsResult result)
+    public static AnswerContent Of(ScenarioResult scenario, LimitationsResult result)
     {
         SummaryTable[] lists =
         [
@@ -15,7 +15,7 @@ internal static class LimitationsText
                 Orderings(result, outcome => outcome == OrderingOutcome.Diverges)),
             Table(result, "Stuck orderings", Orderings(result, outcome => outcome == OrderingOutcome.Stuck)),
         ];
-        return new Claims
+        return new AnswerContent
         {
             Verdict = [Answer(result)],
             Size = Invariant($"{scenario.Nodes} nodes, {Strings.Count(result.Mechanisms.Count, "mechanism")} x ")
@@ -34,7 +34,7 @@ internal static class LimitationsText
         };
     }
 
-    private static Prose Answer(LimitationsResult result)
+    private static RichText Answer(LimitationsResult result)
     {
         MechanismResult current = result.Current;
         int count = current.With(OrderingOutcome.Diverges).Length;

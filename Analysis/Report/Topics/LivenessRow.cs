@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The runs of one set under one condition, in a study with late operators or a phase.</summary>
 internal sealed record LivenessRow(string Set, Measurement[] Runs)
 {
-    public Bounded[] Stalls => [.. Runs.Select(StallOf).Where(one => one.Value > 0)];
+    public CensoredValue[] Stalls => [.. Runs.Select(StallOf).Where(one => one.Value > 0)];
 
     public bool HasSwitchover => Runs.Any(run => run[WindowMetrics.MissedEpoch.Name] is not null);
 
@@ -23,7 +23,7 @@ internal sealed record LivenessRow(string Set, Measurement[] Runs)
         where runs.Length > 0
         select new LivenessRow(sample.Scope.Set!, runs);
 
-    public static Bounded StallOf(Measurement run) => RunStalls.Of(run)
+    public static CensoredValue StallOf(Measurement run) => RunStalls.Of(run)
         .Where(stall => stall is { Stage: StalledStage.Finalization, IsPermanent: true, IsOutage: true })
         .Select(stall => stall.Length.Seconds).Prepend(run.Find(WindowMetrics.FinalizationStall.Name)!.Value)
         .MaxBy(length => length.Value);

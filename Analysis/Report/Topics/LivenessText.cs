@@ -10,17 +10,17 @@ internal static class LivenessText
     public static bool IsMeasured(ScenarioResult result) => LivenessRow.Of(result).Any();
 
     /// <summary>How many nodes were late; null unless the runs have these metrics.</summary>
-    public static Claims? Of(ScenarioResult result)
+    public static AnswerContent? Of(ScenarioResult result)
     {
         if (!IsMeasured(result)) return null;
         Measurement[] runs = [.. LivenessRow.Of(result).SelectMany(row => row.Runs)];
         Measurement[] late = Array.FindAll(runs, run => run[WindowMetrics.LateNodes.Name] > 0);
-        if (late is []) return new Claims { Notes = ["No operator was late."] };
-        Prose sentence = $"Late nodes per run: {Range(WindowMetrics.LateNodes, Notation.Count)}, with "
-            + Prose.Say($"{Range(WindowMetrics.LateWeight, Notation.Tenths)} of the consensus weight.");
-        return new Claims { Assumptions = [("operators", sentence)] };
+        if (late is []) return new AnswerContent { Notes = ["No operator was late."] };
+        RichText sentence = $"Late nodes per run: {Range(WindowMetrics.LateNodes, Notation.Count)}, with "
+            + RichText.Say($"{Range(WindowMetrics.LateWeight, Notation.Tenths)} of the consensus weight.");
+        return new AnswerContent { Assumptions = [("operators", sentence)] };
 
-        Prose Range(MetricDefinition metric, Notation notation) =>
+        RichText Range(MetricDefinition metric, Notation notation) =>
             notation.Range(late.Min(run => run[metric.Name] ?? 0), late.Max(run => run[metric.Name] ?? 0));
     }
 }

@@ -1,5 +1,5 @@
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
@@ -10,42 +10,42 @@ internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
 {
     private readonly MetricEstimate cell = lowest.Cell;
 
-    public static Claims? Of(ScenarioResult result) => result is { Lowest: { } lowest, Subject: AnswerSubject.Metrics }
+    public static AnswerContent? Of(ScenarioResult result) => result is { Lowest: { } lowest, Subject: AnswerSubject.Metrics }
         ? new LowestCellText(result, lowest).Sentences()
         : null;
 
-    private Claims Sentences()
+    private AnswerContent Sentences()
     {
         bool isFromOwn = lowest.Own?.Set == result.Sets[0] && result.Sets[0] != result.Levels[0].Set;
-        Prose text = Own() is { } own ? Say($"{Observed()} {own}") : Observed();
+        RichText text = Own() is { } own ? Say($"{Observed()} {own}") : Observed();
 
         // Beside a decision or the outcomes, the lowest cell is a ranking that nobody asked for.
-        return new Claims
+        return new AnswerContent
         {
             Assumptions = [("baseline", isFromOwn ? "The baseline is the scenario's own values." : null)],
             Details = [Difference(), text],
         };
     }
 
-    private Prose Observed()
+    private RichText Observed()
     {
         string metric =
-            new ReadoutNames(result).Metric(cell.Metric) + MetricFormatter.Under(cell.Condition, result, cell.Metric);
+            new DisplayNames(result).Metric(cell.Metric) + MetricFormatter.Under(cell.Condition, result, cell.Metric);
         string verb = lowest.Ties > 0 ? $"and {Count(lowest.Ties, "other cell")} have" : "has";
         string end = lowest.IsHighest ? "highest" : "lowest";
         return $"{Named(cell.Set)} {verb} the {end} observed {metric}: {Value(cell)}.";
     }
 
-    private Prose? Own()
+    private RichText? Own()
     {
         if (lowest.Own is not { } own) return null;
         if (own != cell) return $"The scenario's own values, {Named(own.Set)}, give {Value(own)}.";
         return $"The scenario's own values are {SweepLabels.InFull(result, own.Set)}.";
     }
 
-    private Prose Value(MetricEstimate one) => new ResultCells(result).Words(one.Metric, one.Set, one.Condition);
+    private RichText Value(MetricEstimate one) => new ResultCells(result).Words(one.Metric, one.Set, one.Condition);
 
-    private Prose? Difference()
+    private RichText? Difference()
     {
         if (lowest.Own == cell || lowest.Change is not { Difference: not null } change) return null;
         string verdict = change.IsSignificant ? $"is significant{ContrastText.InTypicalRuns(change)}"

@@ -1,6 +1,6 @@
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
@@ -14,11 +14,11 @@ internal static class MapText
 
     private const int MostDetails = 3;
 
-    public static Claims Of(ScenarioResult result)
+    public static AnswerContent Of(ScenarioResult result)
     {
         MapResult map = result.Map!.Shown;
         SummaryTable table = Table(map);
-        Claims tables = new() { Tables = [table], Key = table };
+        AnswerContent tables = new() { Tables = [table], Key = table };
         if (result.Unchanged.NoSetCanDiffer) return tables;
         return tables with
         {
@@ -29,7 +29,7 @@ internal static class MapText
         };
     }
 
-    public static Prose Answer(MapResult map)
+    public static RichText Answer(MapResult map)
     {
         IGrouping<string, MapCellResult>[] lines = Lines(map);
         if (lines.Length == 0) return "No run can be counted: each forked or ended before its fault.";
@@ -46,7 +46,7 @@ internal static class MapText
 
     public static bool IsHeld(MapCellResult cell) => cell.Met.Events >= Holds * cell.Met.Total;
 
-    private static Prose Everywhere(MapResult map) => map.Cells.All(cell => cell.Met.Events == cell.Met.Total)
+    private static RichText Everywhere(MapResult map) => map.Cells.All(cell => cell.Met.Events == cell.Met.Total)
         ? "every counted run"
         : Say($"{Runs(Lines(map).SelectMany(line => line).MinBy(Share)!)} runs or more in every cell");
 
@@ -83,11 +83,11 @@ internal static class MapText
     /// <summary>The runs of each cell that meet the outcome.</summary>
     private static SummaryTable Table(MapResult map) => new($"Runs in which {Outcome(map)} (95% CI)",
         [$"{map.YName} \\ {map.XName}", .. map.Cells.Select(cell => cell.X).Distinct()],
-        [.. map.Cells.GroupBy(cell => cell.Y, Cell).Select(row => (Prose[])[row.Key, .. row])],
+        [.. map.Cells.GroupBy(cell => cell.Y, Cell).Select(row => (RichText[])[row.Key, .. row])],
         Uncounted(map));
 
-    private static Prose Cell(MapCellResult cell) => cell.Met.Share is not { } share ? "-"
-        : Say($"{Runs(cell)} ({Figure.Of(share, Notation.WholePercent).Ends(UnitAt.Last, "-")})");
+    private static RichText Cell(MapCellResult cell) => cell.Met.Share is not { } share ? "-"
+        : Say($"{Runs(cell)} ({FormattedValue.Of(share, Notation.WholePercent).Ends(UnitAt.Last, "-")})");
 
     private static string[] Uncounted(MapResult map) =>
     [

@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>What the runs simulate and assume, as far as it limits any conclusion.</summary>
 internal static class ModelText
 {
-    public static Claims Of(ScenarioResult result)
+    public static AnswerContent Of(ScenarioResult result)
     {
         ILookup<bool, JoinerShare> joiners = (result.Joiners ?? []).ToLookup(JoinerText.IsFarOff);
         bool needsRelease = result is { Sets: [var only], RareCause: null, RuleRollouts: null }
@@ -23,13 +23,13 @@ internal static class ModelText
         FaultPeriod[] periods = result is { Sensitivity: null, Robustness: null } ? []
             : [.. result.RankingMetrics.SelectMany(metric => PeriodText.Of(result, metric))];
         bool skipsDkg = !isOfConsensus && result.Samples.Take(1).SelectMany(one => one.Runs.Take(1)).Any(SkipsDkg);
-        return new Claims
+        return new AnswerContent
         {
             Reasons =
             [
                 needsRelease ? $"This assumes a change to the software{ArmLabels.NotInFlowGo}." : null,
                 IsBiased(result) ? "Compression may bias this." : null,
-                ShownMetrics.AreLoweredBySlowness(result) ? NetworkText.SlowerIsNoGain : null,
+                ReportedMetrics.AreLoweredBySlowness(result) ? NetworkText.SlowerIsNoGain : null,
             ],
             Details =
             [
@@ -38,7 +38,7 @@ internal static class ModelText
             ],
             Assumptions =
             [
-                .. result.Premises.Where(one => !one.IsStated).Select(one => (one.Label, (Prose?)one.Text)),
+                .. result.Premises.Where(one => !one.IsStated).Select(one => (one.Label, (RichText?)one.Text)),
                 ("network", isOfConsensus && result.Premises is [] ? "Only consensus was simulated." : null),
                 ("release", result is { Premises: [], Divergence.Assumptions: [var rules] } ? rules : null),
                 ("epochs", !skipsDkg ? null
@@ -48,7 +48,7 @@ internal static class ModelText
                 ("time", CompressionText.Assumption(result)),
                 ("capacity", !result.Samples.SelectMany(sample => sample.Runs).Any(DependsOnCapacity) ? null
                     : "Capacities follow from assumed processing times; put measured ones under 'processing'."),
-                .. JoinerText.Lines(joiners[true]).Select(text => ("nodes", (Prose?)text)),
+                .. JoinerText.Lines(joiners[true]).Select(text => ("nodes", (RichText?)text)),
             ],
             Notes =
             [
@@ -61,8 +61,8 @@ internal static class ModelText
 
     /// <summary>Whether a run has a switchover, but no protocol state with epoch phases.</summary>
     private static bool SkipsDkg(Measurement run) => RecordedTimeline.Of(run.Course)?.Events is { } events
-        && events.Exists(one => one.Kind is LandmarkKind.Switchover)
-        && !events.Exists(one => one.Kind is LandmarkKind.Phase);
+        && events.Exists(one => one.Kind is TimelineEventKind.Switchover)
+        && !events.Exists(one => one.Kind is TimelineEventKind.Phase);
 
     private static bool DependsOnCapacity(Measurement run) => run.Health is { } health && (health.Load is not null
         || health.Drops is not null

@@ -48,11 +48,11 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
     public static NoVerdict Find(ScenarioResult result, Decision decision, IEnumerable<Contrast>? comparisons = null)
     {
         if (Obstacle(result, decision) is { } obstacle) return obstacle;
-        if (RejoinText.LeavesNoPair(result, ReadoutLeads.Leaders(result, decision))) return new(MistimedRejoins, null);
+        if (RejoinText.LeavesNoPair(result, RankingLeaders.Leaders(result, decision))) return new(MistimedRejoins, null);
         Contrast[] all = [.. comparisons ?? decision.Gains.Concat(decision.Open)];
         Contrast[] open = Array.FindAll(all, one => one is { IsGain: false, IsCost: false, IsEqual: false });
         if (all is []) return new(NoMetric, null);
-        if (Array.Find(open, one => one.Verdict is Claim.Incomplete || one.HidesOwnValue) is { } censored)
+        if (Array.Find(open, one => one.Verdict is VerdictKind.Incomplete || one.HidesOwnValue) is { } censored)
             return WhyCensored(result, censored);
         if (!all.Any(one => one.IsGain) && open.All(one => one.CannotDiffer)) return new(CannotDiffer, all[0]);
         if (Array.Find(open, IsAheadByStalls) is { } stalling) return new(StallsLonger, Forwards(stalling));

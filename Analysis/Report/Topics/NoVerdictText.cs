@@ -59,9 +59,9 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
     public static string? OnSeeds(ScenarioResult result, Contrast? told)
     {
         if (told is null or { IsSignificant: true } or { IsEqual: true }) return null;
-        if (told is { CannotDiffer: true } or { Verdict: Claim.Incomplete }) return "More seeds cannot rank the sets.";
+        if (told is { CannotDiffer: true } or { Verdict: VerdictKind.Incomplete }) return "More seeds cannot rank the sets.";
         string gap = told is { Margin: > 0, Size: <= 1 } ? "so far differ by less than" : "are not shown to differ by";
-        string sets = new ReadoutNames(result, isMarked: false).Sets([told.Set, told.Reference]);
+        string sets = new DisplayNames(result, isMarked: false).Sets([told.Set, told.Reference]);
         return $"{sets} {gap} the {MarginOf(told)} margin in {result.Labelled(told.Metric).Called}"
             + $"{MetricFormatter.Under(told, result)}; {Forecast(told)}.";
     }

@@ -1,7 +1,7 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.DivergenceText;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
 
@@ -20,11 +20,11 @@ internal sealed class OrderingRiskText(RareCauseResult result)
         .Distinct()
         .OrderByDescending(name => name == result.Screening!.Strategy)];
 
-    public Claims Of()
+    public AnswerContent Of()
     {
         DivergenceResult first = result.Samples[0].Result;
         int[] seeds = [.. result.Samples.Select(sample => sample.Runs.DistinctBy(run => run.Seed).Count())];
-        return new Claims
+        return new AnswerContent
         {
             Verdict = [Answer()],
             Size = $"{NetworkText.Size(first)}, "
@@ -35,12 +35,12 @@ internal sealed class OrderingRiskText(RareCauseResult result)
                 + CompressionText.Size(first),
             Evidence = Strategies.Select(IncorrectSeals),
             Assumptions =
-                [.. Strategies.SelectMany(Strata).Select(text => ("strata", (Prose?)text)), ("period", Truncation)],
+                [.. Strategies.SelectMany(Strata).Select(text => ("strata", (RichText?)text)), ("period", Truncation)],
             Tables = [.. Strategies.Select(Table)],
             Key = Totals(),
             Details = [.. RareCauseText.WithoutGain(screening)],
             Drawbacks = [.. Drawbacks(first)],
-            Notes = [.. Notes(), .. RareCauseClaims.CommonNotes(result), .. first.OtherAssumptions],
+            Notes = [.. Notes(), .. RareCauseTopic.CommonNotes(result), .. first.OtherAssumptions],
         };
     }
 
@@ -60,7 +60,7 @@ internal sealed class OrderingRiskText(RareCauseResult result)
     public bool IsOnlyBounded(StratumRisk total) => Rest(total.Strategy, total.Outcome)?.Risk.High > total.Risk.Value;
 
     /// <summary>A total risk as text, such as <c>12%</c> or <c>below 5.1%</c>.</summary>
-    public Prose SizeOf(StratumRisk total) => IsOnlyBounded(total) ? Below(total) : FigureOf(total).Amount;
+    public RichText SizeOf(StratumRisk total) => IsOnlyBounded(total) ? Below(total) : FigureOf(total).Amount;
 
     /// <summary>
     /// The number of nodes predicted to diverge or get stuck in the strata that had the outcome, such as
@@ -72,47 +72,47 @@ internal sealed class OrderingRiskText(RareCauseResult result)
             ? Invariant($"{lost.Min}{(lost.Min < lost.Of ? " or more" : "")} execution nodes")
             : null;
 
-    public static Prose Below(StratumRisk risk) => $"below {FigureOf(risk).UpperEnd}";
+    public static RichText Below(StratumRisk risk) => $"below {FigureOf(risk).UpperEnd}";
 
     /// <summary>A risk, such as <c>0.022%</c>. Totals and their parts share this unit, for comparison.</summary>
-    public static Figure FigureOf(StratumRisk risk) => Figure.Of(risk.Risk, Notation.RareRisk);
+    public static FormattedValue FigureOf(StratumRisk risk) => FormattedValue.Of(risk.Risk, Notation.RareRisk);
 
     /// <summary>
     /// A risk with its CI, such as <c>0.022% (0.01 to 0.038)</c>; only the upper bound if no event occurred.
     /// </summary>
-    public static Prose WithInterval(StratumRisk risk) => risk.Events == 0 ? Below(risk) : FigureOf(risk).Wide;
+    public static RichText WithInterval(StratumRisk risk) => risk.Events == 0 ? Below(risk) : FigureOf(risk).Wide;
 
     /// <summary>The CI of a total risk, as text.</summary>
-    public static Prose Ends(StratumRisk total) =>
+    public static RichText Ends(StratumRisk total) =>
         total.Events == 0 ? Say($"0 to {FigureOf(total).UpperEnd}") : FigureOf(total).Ends(UnitAt.Both)!;
 
-    private Prose Answer()
+    private RichText Answer()
     {
         if (Strategies.Length == 0) return "No screened run has a result.";
         string risk = result.IsTruncated ? "halt risk within the window" : "total halt risk";
         StratumRisk[] totals = [.. Strategies.Select(strategy => Total(strategy, RiskOutcome.Halt))];
         StratumRisk worst = totals.MaxBy(total => (total.Risk.Value, total.Risk.High))!;
-        string name = RareCauseClaims.Qualified(result, worst.Strategy);
-        Prose one = $"Under {name}, the {risk} per upgrade is {SizeOf(worst)}";
+        string name = RareCauseTopic.Qualified(result, worst.Strategy);
+        RichText one = $"Under {name}, the {risk} per upgrade is {SizeOf(worst)}";
         if (totals.Length > 1)
         {
             return $"The {risk} per upgrade is " + Joined(totals.Select(total =>
-                Say($"{SizeOf(total)} under {RareCauseClaims.Qualified(result, total.Strategy)}")), "and") + ".";
+                Say($"{SizeOf(total)} under {RareCauseTopic.Qualified(result, total.Strategy)}")), "and") + ".";
         }
 
         return worst.Events == 0 ? Say($"{one}; no run halted.") : Say($"{one} (95% CI {Ends(worst)}).");
     }
 
     /// <summary>Null if no run had one.</summary>
-    private Prose? IncorrectSeals(string strategy)
+    private RichText? IncorrectSeals(string strategy)
     {
         if (Total(strategy, RiskOutcome.IncorrectSeal) is not { Events: > 0 } total) return null;
-        Prose size = IsOnlyBounded(total) ? Ends(total) : WithInterval(total);
+        RichText size = IsOnlyBounded(total) ? Ends(total) : WithInterval(total);
         return $"Under {strategy}, the risk of an incorrect seal is {size}.";
     }
 
     /// <summary>How much of each total was observed, and how much the other strata may hide.</summary>
-    private IEnumerable<Prose> Strata(string strategy)
+    private IEnumerable<RichText> Strata(string strategy)
     {
         foreach ((RiskOutcome outcome, string name) in (ValueTuple<RiskOutcome, string>[])
             [(RiskOutcome.Halt, "a halt"), (RiskOutcome.IncorrectSeal, "an incorrect seal")])
@@ -120,9 +120,9 @@ internal sealed class OrderingRiskText(RareCauseResult result)
             // Without any event, the total is already stated as an upper bound.
             if (Total(strategy, outcome) is not { Events: > 0 } total) continue;
             if (Rest(strategy, outcome) is not { } rest) continue;
-            Prose part = FigureOf(total).Amount;
+            RichText part = FigureOf(total).Amount;
             string observed = Losing(total) is { } lost ? $"upgrades predicted to lose {lost}" : "the affected strata";
-            Prose share = IsOnlyBounded(total) ? Say($"{part} to the") : "all the observed";
+            RichText share = IsOnlyBounded(total) ? Say($"{part} to the") : "all the observed";
             yield return Say($"Under {strategy}, {observed} contribute {share} risk of {name}. ")
                 + Say($"Strata without {name} ({Notation.Weight.Text(rest.Weight)} of upgrades, "
                     + $"{Count(rest.Runs, "run")}) may add up ")
@@ -137,7 +137,7 @@ internal sealed class OrderingRiskText(RareCauseResult result)
         return new SummaryTable($"{strategy}: runs with the outcome, and contribution to the risk per upgrade (95% CI)",
             ["predicted lost", "upgrades", "halted", "incorrect seal"],
             [
-                .. screening.Strata.Where(_ => screening.Strata.Count > 1).Select(stratum => (Prose[])
+                .. screening.Strata.Where(_ => screening.Strata.Count > 1).Select(stratum => (RichText[])
                 [
                     stratum.LostNodes.ToString(), Notation.Weight.Text(stratum.Weight),
                     .. outcomes.Select(outcome => Cell(
@@ -149,18 +149,18 @@ internal sealed class OrderingRiskText(RareCauseResult result)
                 ],
             ], []);
 
-        static Prose Cell(StratumRisk? risk) =>
+        static RichText Cell(StratumRisk? risk) =>
             risk is null ? "no run" : Say($"{risk.Events}/{risk.Runs}: {WithInterval(risk)}");
     }
 
     private SummaryTable Totals() => new("Total risk per upgrade (95% CI)",
         ["", "halted", "incorrect seal"],
         [
-            .. Strategies.Select(strategy => (Prose[])[RareCauseClaims.Qualified(result, strategy),
+            .. Strategies.Select(strategy => (RichText[])[RareCauseTopic.Qualified(result, strategy),
                 TotalCell(Total(strategy, RiskOutcome.Halt)), TotalCell(Total(strategy, RiskOutcome.IncorrectSeal))]),
         ], []);
 
-    private Prose TotalCell(StratumRisk total) =>
+    private RichText TotalCell(StratumRisk total) =>
         total.Events > 0 && IsOnlyBounded(total) ? Ends(total) : WithInterval(total);
 
     private IEnumerable<string> Notes()

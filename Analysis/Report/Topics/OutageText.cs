@@ -10,11 +10,11 @@ internal static class OutageText
     public static bool AreRare(ScenarioResult result) =>
         result.SeedsWithOutage is { } seeds && 2 * seeds <= result.Seeds;
 
-    public static Claims? Of(ScenarioResult result) => result.SeedsWithOutage is not { } seeds ? null
-        : new Claims
+    public static AnswerContent? Of(ScenarioResult result) => result.SeedsWithOutage is not { } seeds ? null
+        : new AnswerContent
         {
             Reasons = [Invariant($"{seeds} of {Strings.Count(result.Seeds, "run")}")
                 + $"{(result.Sets.Count > 1 ? " per set" : "")} had node outages."],
-            Values = [Prose.Say($"Runs with node outages: {seeds} of {result.Seeds}.")],
+            Values = [RichText.Say($"Runs with node outages: {seeds} of {result.Seeds}.")],
         };
 }

@@ -13,20 +13,20 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
 {
     private readonly ScenarioResult result = outcomes.Result;
 
-    public Claims Write() => new() { Outcomes = result.AsksVerdict ? [.. TellProblems()] : [.. TellAll()] };
+    public AnswerContent Write() => new() { Outcomes = result.AsksVerdict ? [.. TellProblems()] : [.. TellAll()] };
 
-    private IEnumerable<Prose?> TellAll()
+    private IEnumerable<RichText?> TellAll()
     {
-        ReadoutNames names = new(result) { LacksKey = true };
+        DisplayNames names = new(result) { LacksKey = true };
         OutcomeComparison comparison = new(outcomes);
         AbsentHarms absences = new(outcomes);
         Places places = new(result, names);
         SetLines lines = new(comparison, places, absences);
         bool isOpen = comparison.Scopes.Length > 1 && !result.Unchanged.NoSetDiffers;
-        IEnumerable<Prose?> told = result.Control is not null ? new ControlLines(outcomes.WithControl(), lines).Write()
+        IEnumerable<RichText?> told = result.Control is not null ? new ControlLines(outcomes.WithControl(), lines).Write()
             : [lines.Write() ?? (isOpen ? "No outcome differs clearly." : null),
                 .. TellCommon(comparison, lines, places)];
-        foreach (Prose? sentence in told) yield return sentence;
+        foreach (RichText? sentence in told) yield return sentence;
         if (comparison.QuickReturns is [_, ..] returns)
         {
             double longest = returns.Max(fate => fate.Size!.Value);
@@ -34,7 +34,7 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
         }
 
         foreach (string metric in result.Divergence is null ? [] : result.Decides)
-            yield return new ReadoutCounts(result, names).CalculatedRisk(metric);
+            yield return new RankingCounts(result, names).CalculatedRisk(metric);
         if (absences.List(lines.HasToldStall).ToArray() is [_, ..] absent)
             yield return $"{Capitalized(Strings.Listed(absent))}.";
         yield return names.Unmarked();
@@ -50,7 +50,7 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
         && (result.Curve is null || CurveLine.All(result).Any(line => line.Points.Select(point => point.Set)
             .SkipWhile(set => set != high.Scope.Set).Contains(low.Scope.Set)));
 
-    private IEnumerable<Prose?> TellProblems()
+    private IEnumerable<RichText?> TellProblems()
     {
         Fact[] problems = [.. new HarmFacts(outcomes).List().Where(IsProblem)];
 
@@ -59,7 +59,7 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
             .Select(fact => fact.Topic)];
         Fact[] told = [.. problems.Where(fact => topics.Contains(fact.Topic) && !IsCounted(fact))];
         OutcomeComparison comparison = new(outcomes, told);
-        Places places = new(result, new ReadoutNames(result, isMarked: false));
+        Places places = new(result, new DisplayNames(result, isMarked: false));
         SetLines lines = new(comparison, places, absences: null)
         {
             // A map's verdict and table already go cell by cell.
@@ -70,13 +70,13 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
     }
 
     /// <summary>Several sets share one sentence. A lone set gets one for each fact.</summary>
-    private static IEnumerable<Prose> TellCommon(OutcomeComparison comparison, SetLines lines, Places places)
+    private static IEnumerable<RichText> TellCommon(OutcomeComparison comparison, SetLines lines, Places places)
     {
         if (comparison.Common is []) return [];
         if (comparison.Scopes.Length > 1)
         {
             string everywhere = Capitalized(places.Locate(comparison.Scopes).TrimStart());
-            return [$"{everywhere}, {Prose.Join("; ", comparison.Common.Select(alike => lines.Tell(alike)))}."];
+            return [$"{everywhere}, {RichText.Join("; ", comparison.Common.Select(alike => lines.Tell(alike)))}."];
         }
 
         return comparison.Common.Select(alike => Capitalized(lines.Tell(alike)) + ".");
@@ -108,6 +108,6 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
         if (result.PrimaryMetrics.Select(MetricCatalogue.Named).Any(LossMetrics.CountsFailures)) return true;
         return result.Sets.Count == 1 || result.LosesMore(set) || result.Estimates.Any(estimate =>
             estimate is { Estimate.Never: not null } && estimate.Set == set
-            && ShownMetrics.Deciding(result).Contains(PeriodMetrics.Plain(estimate.Metric)));
+            && ReportedMetrics.Deciding(result).Contains(PeriodMetrics.Plain(estimate.Metric)));
     }
 }

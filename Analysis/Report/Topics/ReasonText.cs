@@ -9,29 +9,29 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The Answer's line of reason, if the runs record one.</summary>
 internal static class ReasonText
 {
-    public static Claims Describe(ScenarioResult result)
+    public static AnswerContent Describe(ScenarioResult result)
     {
         bool tellsDivergence =
-            result.AsksVerdict ? ReadoutLeads.IsAboutDivergence(result) : result.Divergence is not null;
-        Prose? reason = (tellsDivergence ? WhyNodesDiverged(result) : null) ?? WhyOneRecoversSooner(result);
+            result.AsksVerdict ? RankingLeaders.IsAboutDivergence(result) : result.Divergence is not null;
+        RichText? reason = (tellsDivergence ? WhyNodesDiverged(result) : null) ?? WhyOneRecoversSooner(result);
         return new() { Reasons = [reason] };
     }
 
     /// <summary>A median overshoot as the Answer and its picture give it.</summary>
-    public static Prose Overshoot(SetRecovery set) =>
+    public static RichText Overshoot(SetRecovery set) =>
         new MetricFormatter(Recovery.Overshoot.Name, [set.Overshoot.Value]).Text(set.Overshoot);
 
-    private static Prose? WhyOneRecoversSooner(ScenarioResult result)
+    private static RichText? WhyOneRecoversSooner(ScenarioResult result)
     {
         if (OvershootReason.Find(result) is not { } reason) return null;
-        ReadoutNames names = new(result, isMarked: false);
+        DisplayNames names = new(result, isMarked: false);
         (string first, string later) = (names.Set(reason.First.Set), names.Set(reason.Later.Set));
         string where = MetricFormatter.Under(reason.Condition, result);
         return $"Why {first} recovers sooner than {later}{where}: after catching up, it overshoots the schedule by "
-            + Prose.Say($"{Overshoot(reason.First)}, vs {Overshoot(reason.Later)}.");
+            + RichText.Say($"{Overshoot(reason.First)}, vs {Overshoot(reason.Later)}.");
     }
 
-    private static Prose? WhyNodesDiverged(ScenarioResult result)
+    private static RichText? WhyNodesDiverged(ScenarioResult result)
     {
         DivergenceResult rates = result.Divergence!;
         CommonestCause[][] alike = [.. CommonestCause.BySet(rates).GroupBy(one => (one.Cause, one.Role))
@@ -41,10 +41,10 @@ internal static class ReasonText
             rates.Arms.Where(arm => arm.RunsWithDivergence.Events > 0).DistinctBy(arm => arm.Set).Count();
 
         // An answer that counts halts does not say in which sets nodes diverged.
-        bool areKnown = ReadoutLeads.CountsRuns(result) || divergedSets == result.Sets.Count;
+        bool areKnown = RankingLeaders.CountsRuns(result) || divergedSets == result.Sets.Count;
         if (alike is [var all] && all.Length == divergedSets && areKnown) return $"Why nodes diverged: {Clause(all)}.";
 
-        ReadoutNames names = new(result, isMarked: false);
+        DisplayNames names = new(result, isMarked: false);
         IEnumerable<string> clauses = alike.Select(same => $"with {names.Sets(same.Select(one => one.Set))}, "
             + Clause(same));
         return $"Why nodes diverged: {string.Join("; ", clauses)}.";

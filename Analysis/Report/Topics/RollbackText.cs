@@ -10,11 +10,11 @@ namespace FlowSim.Analysis.Report;
 internal static class RollbackText
 {
     /// <summary>The Answer names the arm with the most such runs, and the details count those of each.</summary>
-    public static Claims Of(ScenarioResult result)
+    public static AnswerContent Of(ScenarioResult result)
     {
         IReadOnlyList<DivergenceArm> arms = result.Divergence?.Arms ?? [];
         Tally[] all = [.. arms.Select(Tally.Of).Where(tally => tally.Runs > 0).OrderByDescending(tally => tally.Runs)];
-        return new Claims
+        return new AnswerContent
         {
             Reasons = [.. all.Take(1).Select(tally => Warning(tally.Arm, isNamed: arms.Count > 1))],
             Details = [.. all.Select(tally => Counts(tally, isNamed: arms.Count > 1))],

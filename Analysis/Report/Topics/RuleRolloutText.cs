@@ -14,11 +14,11 @@ internal static class RuleRolloutText
     /// The verdict on each rollout of consensus rules; null without any. It answers the scenario's question, unless
     /// that asks about a metric or has several rollouts of one kind (node by node, or by protocol version).
     /// </summary>
-    public static Claims? Of(ScenarioResult result)
+    public static AnswerContent? Of(ScenarioResult result)
     {
         if (result.RuleRollouts is not { } all) return null;
         RuleRollout[] rolling = [.. all.Where(one => one.IsNodeByNode)];
-        Claims claims =
+        AnswerContent claims =
             new() { Assumptions = [("messages", rolling.Any(one => one.AddsMessage) ? UnknownMessage : null)] };
         if (!result.Subject.IsOfUpgrade() || rolling.Length > 1 || all.Count > rolling.Length + 1)
             return claims with { Reasons = [.. all.Select(Told)], Values = Disputes(all) };
@@ -42,8 +42,8 @@ internal static class RuleRolloutText
         result is { Conditions.Count: 1, Limits.Count: 0, Subject: AnswerSubject.Rules }
         && result.RuleRollouts!.Count == result.Sets.Count;
 
-    private static Prose[] Disputes(IEnumerable<RuleRollout> all) => [.. all.Where(one => one.RunsWithDispute > 0)
-        .Select(one => Prose.Say($"Runs of {one.Set} with a disputed leader: {one.RunsWithDispute} of {one.Runs}."))];
+    private static RichText[] Disputes(IEnumerable<RuleRollout> all) => [.. all.Where(one => one.RunsWithDispute > 0)
+        .Select(one => RichText.Say($"Runs of {one.Set} with a disputed leader: {one.RunsWithDispute} of {one.Runs}."))];
 
     private static SummaryTable Table(IReadOnlyList<RuleRollout> all) => new(
         "Runs with each outcome", ["", "leader disputed", "node diverged", "stall over 10 s", "halted"],

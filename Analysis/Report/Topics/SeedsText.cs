@@ -6,23 +6,23 @@ namespace FlowSim.Analysis.Report;
 /// </summary>
 internal static class SeedsText
 {
-    public static Claims? Of(ScenarioResult result)
+    public static AnswerContent? Of(ScenarioResult result)
     {
         // Maps, orderings and strata count the runs of each cell themselves.
         if (result is { Estimates.Count: 0, AsksVerdict: true, Sensitivity: null, Robustness: null }) return null;
         if (result.Unchanged.NoSetCanDiffer || result.Seeds == 0) return null;
         Contrast? gain = FindGain(result);
-        (string label, Prose text) = ContrastText.Evidence(gain, result.Seeds);
+        (string label, RichText text) = ContrastText.Evidence(gain, result.Seeds);
         return ContrastText.IsLimitedBySeeds(gain) || CallsAbsent(result)
-            ? new Claims { Assumptions = [(label, text)] }
-            : new Claims { Notes = [$"{label}: {text}"] };
+            ? new AnswerContent { Assumptions = [(label, text)] }
+            : new AnswerContent { Notes = [$"{label}: {text}"] };
     }
 
     private static Contrast? FindGain(ScenarioResult result) => result switch
     {
         { Tune: { } tune } => tune.Overall.VersusToday.FirstOrDefault(aim => aim.IsGain),
         { Decision: { } decision, Subject: AnswerSubject.Metrics, Curve: null } =>
-            ReadoutLeads.Improvement(result, decision) ?? decision.Gains.FirstOrDefault(),
+            RankingLeaders.Improvement(result, decision) ?? decision.Gains.FirstOrDefault(),
         _ => null,
     };
 

@@ -3,7 +3,7 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
 
@@ -12,41 +12,41 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The summary of a scenario with one parameter set.</summary>
 internal static class SingleSetText
 {
-    public static Claims Of(ScenarioResult result) => result.Subject.IsOfUpgrade() ? DescribeRisks(result) : new()
+    public static AnswerContent Of(ScenarioResult result) => result.Subject.IsOfUpgrade() ? DescribeRisks(result) : new()
     {
         Verdict = [AfterHalt(result) ?? Limits(result) ?? Value(result), .. OtherValues(result)],
     };
 
     /// <summary>How often an upgrade's nodes diverged, or its downtime, and the other deciding metrics.</summary>
-    private static Claims DescribeRisks(ScenarioResult result)
+    private static AnswerContent DescribeRisks(ScenarioResult result)
     {
         DivergenceResult rates = result.Divergence!;
-        ReadoutCounts counts = new(result, new ReadoutNames(result));
+        RankingCounts counts = new(result, new DisplayNames(result));
         bool hasTable = result is { Downtime: null, HaltRisk: null, Runs: > 1 };
-        Prose?[] values = !hasTable ? [] : [.. result.Decides.Where(IsUntold).Select(metric =>
+        RichText?[] values = !hasTable ? [] : [.. result.Decides.Where(IsUntold).Select(metric =>
             counts.TallyOf(metric) is { } tally ? counts.Of(tally) : Mean(result, metric))];
         bool showsNodes = result is { Subject: AnswerSubject.Risk, HaltRisk: null }
-            && ShownMetrics.OfUpgrade(result).Any(ShownMetrics.IsOfNodes);
-        Prose divergence = !showsNodes && counts.HasDivergence ? FrequencyText.Of(rates)
+            && ReportedMetrics.OfUpgrade(result).Any(ReportedMetrics.IsOfNodes);
+        RichText divergence = !showsNodes && counts.HasDivergence ? FrequencyText.Of(rates)
             : DivergenceText.Conclusion(rates);
-        Prose? downtime = new DowntimeText(result).OfOneArm() ?? RecoveryText.Answer(rates);
-        IEnumerable<Prose?> risks = hasTable ? result.Decides.Select(counts.CalculatedRisk) : [];
-        return new Claims
+        RichText? downtime = new DowntimeText(result).OfOneArm() ?? RecoveryText.Answer(rates);
+        IEnumerable<RichText?> risks = hasTable ? result.Decides.Select(counts.CalculatedRisk) : [];
+        return new AnswerContent
         {
-            Verdict = !ReadoutLeads.CountsRuns(result) ? [.. values, downtime, divergence]
+            Verdict = !RankingLeaders.CountsRuns(result) ? [.. values, downtime, divergence]
                 : [downtime, divergence, .. values, .. risks],
             Counted = ["divergence", .. hasTable ? counts.Codes : []],
         };
 
-        bool IsUntold(string metric) => !ShownMetrics.IsOfNodes(metric) && metric != Tally.DivergedRuns.Metric
+        bool IsUntold(string metric) => !ReportedMetrics.IsOfNodes(metric) && metric != CountedRate.DivergedRuns.Metric
             && !(metric == WindowMetrics.Downtime.Name && RecoveryText.Answer(rates) is not null);
     }
 
-    private static Prose Mean(ScenarioResult result, string metric)
+    private static RichText Mean(ScenarioResult result, string metric)
     {
         ResultCells cells = new(result);
         var values = result.Conditions.ToLookup(condition => cells.Words(metric, result.Sets[0], condition));
-        Prose each = values.Count == 1 && result.Conditions.Count > 1 ? values.First().Key + " under every condition"
+        RichText each = values.Count == 1 && result.Conditions.Count > 1 ? values.First().Key + " under every condition"
             : Joined(values.SelectMany(same => same, (same, name) => same.Key + MetricFormatter.Under(name, result)),
                 "and");
         string mean = result.Find(metric, result.Sets[0])?.Estimate?.Statistic is Statistic.Mean ? ", on average" : "";
@@ -76,24 +76,24 @@ internal static class SingleSetText
     /// <summary>
     /// The report's conclusion if the base case halted, since estimates then cover only the time before; else null.
     /// </summary>
-    private static Prose? AfterHalt(ScenarioResult result)
+    private static RichText? AfterHalt(ScenarioResult result)
     {
         if (result.Problems.FirstOrDefault(problem => problem is { IsHalt: true, Condition: null }) is not { } halt
             || MainOf(result) is not { } main) return null;
         MetricFormatter format = new(main.Metric, [main.Estimate?.Value]);
         string cause = halt.Kind is ProblemKind.Fork ? "fork" : "halt";
-        if (main.Estimate is not { Censoring: Bound.None } estimate || halt.Kind is ProblemKind.Fork)
+        if (main.Estimate is not { Censoring: CensoringKind.None } estimate || halt.Kind is ProblemKind.Fork)
             return $"Because of the {cause}, {format.Called} cannot be estimated.";
-        Prose value = $"{format.Subject} {format.Text(estimate)}.";
+        RichText value = $"{format.Subject} {format.Text(estimate)}.";
         return estimate is { Statistic: Statistic.Median, Runs: > 1 } ? Say($"In the median run, {value}")
             : MetricFormatter.Capitalized(value);
     }
 
-    private static Prose Value(ScenarioResult result) =>
+    private static RichText Value(ScenarioResult result) =>
         MainOf(result) is { } main ? Value(result, main) : "No headline metric was measured.";
 
     /// <summary>The primary metrics that the conclusion leaves out, unless a halt cut their values short.</summary>
-    private static IEnumerable<Prose> OtherValues(ScenarioResult result)
+    private static IEnumerable<RichText> OtherValues(ScenarioResult result)
     {
         if (AfterHalt(result) is not null || result.HasDefaultMetric) return [];
         string? told = Limits(result) is null ? MainOf(result)?.Metric : null;
@@ -103,7 +103,7 @@ internal static class SingleSetText
             .Select(one => Value(result, one));
     }
 
-    private static Prose Value(ScenarioResult result, MetricEstimate main)
+    private static RichText Value(ScenarioResult result, MetricEstimate main)
     {
         MetricEstimate[] others = [.. result.Estimates.Where(one => one != main && one.Estimate is not null
             && one.Metric == main.Metric)];
@@ -116,17 +116,17 @@ internal static class SingleSetText
         }
 
         MetricFormatter format = new(result.Labelled(main.Metric), [estimate.Value]);
-        Prose start = $"{MetricFormatter.Capitalized(format.Subject)} {format.Text(estimate)}";
+        RichText start = $"{MetricFormatter.Capitalized(format.Subject)} {format.Text(estimate)}";
         start += PeriodText.OverWholeRun(result, main.Metric, main.Condition);
-        Prose remark = main switch
+        RichText remark = main switch
         {
             { RunsWithAny: { } any } => Invariant($" (any in {any.Events} of {Count(any.Total, "run")})"),
-            { Estimate.Censoring: not Bound.None } => "",
+            { Estimate.Censoring: not CensoringKind.None } => "",
             { SkewedMean: { } mean } => Say($" in the median run, but {format.Text(mean)} on average"),
             _ => format.Interval(estimate) is { } interval ? Say($" ({interval})") : "",
         };
-        MetricEstimate? worst = Worst(others.Where(one => one.Estimate!.Censoring is not Bound.InPart), estimate.Value);
-        Prose under = worst is null ? ""
+        MetricEstimate? worst = Worst(others.Where(one => one.Estimate!.Censoring is not CensoringKind.InPart), estimate.Value);
+        RichText under = worst is null ? ""
             : Say($", and {format.Text(worst.Estimate!)}{MetricFormatter.Under(worst.Condition, result)}");
         return $"{start}{remark}{under}.";
     }
@@ -136,9 +136,9 @@ internal static class SingleSetText
     private static MetricEstimate? Worst(IEnumerable<MetricEstimate> estimates, double usual) =>
         estimates.MaxBy(one => MetricCatalogue.Named(one.Metric).Criterion.Good switch
         {
-            Good.Lower => one.Estimate!.Value,
-            Good.Higher => -one.Estimate!.Value,
-            Good.Zero => Math.Abs(one.Estimate!.Value),
+            PreferredDirection.Lower => one.Estimate!.Value,
+            PreferredDirection.Higher => -one.Estimate!.Value,
+            PreferredDirection.Zero => Math.Abs(one.Estimate!.Value),
             _ => Math.Abs(one.Estimate!.Value - usual),
         });
 

@@ -80,18 +80,18 @@ internal sealed class StageBudget
     public static StageBudget[] All(ScenarioResult result, string? subject = null) =>
         All(result, Reported(result), subject);
 
-    public static Claims? Of(ScenarioResult result)
+    public static AnswerContent? Of(ScenarioResult result)
     {
         SampleBudget[] budgets = Reported(result);
         if (All(result, budgets, null) is not [var first, ..] conditions)
         {
             return budgets.All(one => one.IsStored) ? null
-                : new Claims { Notes = [$"The time to seal by stage is {SymptomText.NotStored}."] };
+                : new AnswerContent { Notes = [$"The time to seal by stage is {SymptomText.NotStored}."] };
         }
 
         bool isCompared = IsAsked(result) || result is { HasDefaultMetric: true, Subject: AnswerSubject.Metrics };
         SummaryTable[] tables = [.. conditions.Select(one => one.Table(one.all))];
-        return new Claims
+        return new AnswerContent
         {
             Details = [isCompared ? first.Sentence() : null],
             Tables = [.. tables[..^1], tables[^1] with { Notes = [.. first.Notes(first.all.Length)] }],
@@ -99,9 +99,9 @@ internal sealed class StageBudget
     }
 
     /// <summary>A set's total, or why it has none.</summary>
-    public static Prose Total(SampleBudget set) => set switch
+    public static RichText Total(SampleBudget set) => set switch
     {
-        { MeanSeconds: { } mean } => new Figure(mean, Seconds).Cell,
+        { MeanSeconds: { } mean } => new FormattedValue(mean, Seconds).Cell,
         { IsStored: true } => "none sealed",
         _ => SymptomText.NotStored,
     };
@@ -126,7 +126,7 @@ internal sealed class StageBudget
     {
         if (budgets is []) return [];
         Contrast? basis = result.Decision is not { } decision ? null
-            : ReadoutLeads.Improvement(result, decision) ?? decision.Gains.Concat(decision.Costs).FirstOrDefault();
+            : RankingLeaders.Improvement(result, decision) ?? decision.Gains.Concat(decision.Costs).FirstOrDefault();
         string?[] candidates = [subject, basis?.Set, basis?.Reference, result.Decision?.Leader, result.Sets[^1]];
         string other = candidates.OfType<string>().FirstOrDefault(set => set != result.Sets[0], result.Sets[0]);
         return
@@ -148,13 +148,13 @@ internal sealed class StageBudget
     /// <summary>The compared sets and the first others, in the scenario's order.</summary>
     private SampleBudget[] Leading(int most) => [.. all.Intersect(Compared.Union(all).Take(most))];
 
-    private Prose? Sentence()
+    private RichText? Sentence()
     {
         if (Differing is not [_, ..] stages) return null;
-        Prose[] named = [.. stages.Select(stage =>
-            Prose.Say($"\"{stage.Label}\" ({new Figure(Change(stage), Seconds) { IsDifference = true }.Cell})"))];
-        Figure lacking = Figure.Largest(Compared.Select(set => new Figure(set.LeftOut!.Value, Notation.Rate)));
-        Prose? rest = lacking.Value > 0 ? Prose.Say($", leaving out unsealed transactions ({lacking})") : null;
+        RichText[] named = [.. stages.Select(stage =>
+            RichText.Say($"\"{stage.Label}\" ({new FormattedValue(Change(stage), Seconds) { IsDifference = true }.Cell})"))];
+        FormattedValue lacking = FormattedValue.Largest(Compared.Select(set => new FormattedValue(set.LeftOut!.Value, Notation.Rate)));
+        RichText? rest = lacking.Value > 0 ? RichText.Say($", leaving out unsealed transactions ({lacking})") : null;
         string sets =
             $"{NameOf(Compared[1])} differs from {NameOf(Compared[0])}{MetricFormatter.Under(Condition, result)}";
         string doubt = IsClear(stages[0]) ? "" : ", which may be chance";
@@ -163,16 +163,16 @@ internal sealed class StageBudget
 
     private SummaryTable Table(IReadOnlyList<SampleBudget> sets)
     {
-        IReadOnlyList<Prose>[] rows =
+        IReadOnlyList<RichText>[] rows =
         [
-            .. Stages.Select(stage => (Prose[])[stage.Label, stage.KindName,
+            .. Stages.Select(stage => (RichText[])[stage.Label, stage.KindName,
                 .. sets.Select(set => Cell(set.Runs == 0 ? null : set.Means[stage.Index], Seconds))]),
             ["total", "", .. sets.Select(Total)],
             ["left out as unsealed", "", .. sets.Select(set => Cell(set.LeftOut, Notation.Rate))],
         ];
         return new SummaryTable(Title, ["stage", "kind", .. sets.Select(set => set.Set)], rows, []);
 
-        static Prose Cell(double? value, Notation notation) =>
-            value is { } known ? new Figure(known, notation).Cell : "-";
+        static RichText Cell(double? value, Notation notation) =>
+            value is { } known ? new FormattedValue(known, notation).Cell : "-";
     }
 }

@@ -6,17 +6,17 @@ namespace FlowSim.Analysis.Report;
 internal static class SweepOpening
 {
     /// <summary>Null unless the sweep has limits.</summary>
-    public static Claims? Of(ScenarioResult result)
+    public static AnswerContent? Of(ScenarioResult result)
     {
         LimitRange range = new(result);
         if (!range.Applies) return null;
-        IEnumerable<Prose> costs = Costs(result, isOfLeaders: false);
-        return new Claims { Verdict = [Prose.Join("\n", costs.Prepend(range.Text()))] };
+        IEnumerable<RichText> costs = Costs(result, isOfLeaders: false);
+        return new AnswerContent { Verdict = [RichText.Join("\n", costs.Prepend(range.Text()))] };
     }
 
     /// <summary>The costs of a threshold that also leads. They follow the verdict and its gains.</summary>
-    public static Claims? WeighLeaders(ScenarioResult result) =>
-        new LimitRange(result).Applies ? new Claims { Evidence = [.. Costs(result, isOfLeaders: true)] } : null;
+    public static AnswerContent? WeighLeaders(ScenarioResult result) =>
+        new LimitRange(result).Applies ? new AnswerContent { Evidence = [.. Costs(result, isOfLeaders: true)] } : null;
 
     /// <summary>Null unless a leading value of a parameter is the lowest or the highest.</summary>
     public static string? RangeEnd(ScenarioResult result, Decision decision)
@@ -27,15 +27,15 @@ internal static class SweepOpening
         // If both ends are best, the values between them tie as well.
         if (isLowest == isHighest) return null;
         (string set, string side) = isLowest ? (sweep.Sets[0], "lower") : (sweep.Sets[^1], "higher");
-        string value = new ReadoutNames(result, isMarked: false).Set(set);
+        string value = new DisplayNames(result, isMarked: false).Set(set);
         return $"The leading value, {value}, is at the end of the range: no {side} one was tried.";
     }
 
-    private static IEnumerable<Prose> Costs(ScenarioResult result, bool isOfLeaders)
+    private static IEnumerable<RichText> Costs(ScenarioResult result, bool isOfLeaders)
     {
         string[] leaders = result is { HasDefaultMetric: false, Decision: { } decision } ? Leaders(decision) : [];
         return (result.Sweep?.Thresholds ?? []).Where(set => leaders.Contains(set) == isOfLeaders)
-            .Select(new DrawbackSummary(result).AtThreshold).OfType<Prose>();
+            .Select(new DrawbackSummary(result).AtThreshold).OfType<RichText>();
     }
 
     private static string[] Leaders(Decision decision) => decision.Outcome switch

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.ContrastText;
-using static FlowSim.Analysis.Report.Prose;
+using static FlowSim.Analysis.Report.RichText;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
 
@@ -11,9 +11,9 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The summary of a parameter search, led by the parameter values.</summary>
 internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 {
-    public Claims Of()
+    public AnswerContent Of()
     {
-        Claims claims = new()
+        AnswerContent claims = new()
         {
             Tables = [.. Values(), .. result.Estimates.Count > 0 ? [ResultBlocks.Details(result)] : (SummaryTable[])[]],
         };
@@ -21,8 +21,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 
         claims = claims with
         {
-            Assumptions = [.. Advised.SelectMany(Fragility).Select(text => ("robustness", (Prose?)text)),
-                .. RangeEnds().Select(text => ("search", (Prose?)text))],
+            Assumptions = [.. Advised.SelectMany(Fragility).Select(text => ("robustness", (RichText?)text)),
+                .. RangeEnds().Select(text => ("search", (RichText?)text))],
             Drawbacks =
                 [.. DrawbackText.Lines(result, result.Drawbacks), .. tune.Chosen.SelectMany(Fragility)],
             Notes =
@@ -33,8 +33,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         };
         if (result.HasUntestedSet) return claims;
 
-        string? advised = tune.Overall.Set ?? ReadoutLeads.RecommendedByTune(result);
-        return claims + new Claims
+        string? advised = tune.Overall.Set ?? RankingLeaders.RecommendedByTune(result);
+        return claims + new AnswerContent
         {
             Verdict = [Answer()],
             Favoured = [.. new[] { advised, Stopgap }.OfType<string>()],
@@ -61,7 +61,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 
     /// <summary>The drawback that the conclusion tells; null for none.</summary>
     public Drawback? Warned => tune.Overall is { Advice: TuneAdvice.Change or TuneAdvice.NoSingleWinner, Set: { } set }
-        && ReadoutLeads.MissOf(result, set) is null ? Serious(set) : null;
+        && RankingLeaders.MissOf(result, set) is null ? Serious(set) : null;
 
     /// <summary>The chosen sets, without flags that the summary advises against.</summary>
     private IEnumerable<ProposedSet> Advised =>
@@ -88,7 +88,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         ], []);
     }
 
-    private Prose Answer()
+    private RichText Answer()
     {
         TuneChoice choice = tune.Overall;
         if (choice.Set is null)
@@ -104,25 +104,25 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 
         ProposedSet set = tune.Find(choice.Set);
         if (choice.Advice is TuneAdvice.Change or TuneAdvice.NoSingleWinner
-            && ReadoutLeads.MissOf(result, set.Set) is { } missed)
+            && RankingLeaders.MissOf(result, set.Set) is { } missed)
         {
             return $"Not recommended yet: the leading set, {set.Set}, misses the expectation on {missed.Metric} "
                 + Invariant($"in {missed.Runs} of {Count(missed.OfRuns, "run")}.");
         }
 
-        Prose warning = Warning();
+        RichText warning = Warning();
         string advice = result.MayBeBest(set.Set) ? "Recommended: " : "Leading, despite its problems: ";
         return (choice.Advice is TuneAdvice.Change ? advice : "")
             + Sentence(choice, SetDescriptions.ListChanges(set)) + warning;
     }
 
     /// <summary>The advice on a set.</summary>
-    private Prose Sentence(TuneChoice choice, string name)
+    private RichText Sentence(TuneChoice choice, string name)
     {
         Contrast? gain = Gain(choice);
         Contrast? cost = choice.VersusToday.FirstOrDefault(aim => aim.IsCost && !aim.IsMixed)
             ?? Serious(choice.Set!)?.Contrast;
-        Prose why = choice.Decision.PlaceOf(tune.Today).Place switch
+        RichText why = choice.Decision.PlaceOf(tune.Today).Place switch
         {
             SetPlace.Halts => " Today's values halt.",
             SetPlace.SealsIncorrectly => " Today's values seal incorrect results.",
@@ -145,7 +145,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         string Where(Contrast aim) => MetricFormatter.Under(aim.Condition, result);
     }
 
-    private Prose ValueOf(Contrast aim, string set) => new ResultCells(result).Words(aim.Metric, set, aim.Condition);
+    private RichText ValueOf(Contrast aim, string set) => new ResultCells(result).Words(aim.Metric, set, aim.Condition);
 
     /// <summary>A search has no row on seeds, so the sentence has that advice too.</summary>
     private string WhyOpen(TuneChoice choice)
@@ -163,7 +163,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     /// </summary>
     public static Contrast? Gain(TuneChoice choice) =>
         choice.VersusToday.Where(aim => aim.IsGain && !aim.IsMixed).ToArray() is [var largest, ..] gains
-            ? gains.FirstOrDefault(aim => (aim.Metric, aim.Condition) == (largest.Metric, JudgedThere.Calm), largest)
+            ? gains.FirstOrDefault(aim => (aim.Metric, aim.Condition) == (largest.Metric, VariantComparison.Calm), largest)
             : choice.VersusToday.FirstOrDefault(TuneEvaluation.MayGain);
 
     private Drawback? Serious(string set) => result.Drawbacks
@@ -173,7 +173,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     /// <summary>
     /// A drawback serious enough for the report's conclusion: more failures, or epochs that miss their schedule.
     /// </summary>
-    private Prose Warning() => Warned switch
+    private RichText Warning() => Warned switch
     {
         { IsOffSchedule: true, Contrast: { SetValue: { } error } worse } =>
             Say($" Drawback: epochs end {ValueOf(worse, worse.Set)} {(error < 0 ? "early" : "late")}")
@@ -188,7 +188,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         + (choice.Decision.Ranking.Any(set => set.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed)
             ? " within the limits." : ".");
 
-    private IEnumerable<Prose> Details()
+    private IEnumerable<RichText> Details()
     {
         foreach (string line in About(tune.Overall)) yield return line;
         if (IsOfFlags && tune.SearchedConstants)
@@ -201,7 +201,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         foreach (string line in tune.FlagsOnly is { } flags ? About(flags) : []) yield return line;
     }
 
-    private Prose WithoutRelease(TuneChoice? choice) => choice switch
+    private RichText WithoutRelease(TuneChoice? choice) => choice switch
     {
         null => "keep today's flags. The ranges include no flag.",
         { Advice: TuneAdvice.Keep } => $"keep today's flags. {Nothing(choice, "combination")}",
@@ -217,7 +217,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         && choice.Decision.PlaceOf(tune.Today).Place < SetPlace.BreaksLimit;
 
     /// <summary>The chosen set's name and its gain, which the key table repeats.</summary>
-    private IEnumerable<Prose> Standing(TuneChoice choice)
+    private IEnumerable<RichText> Standing(TuneChoice choice)
     {
         if (choice.Set is null) yield break;
         yield return $"This is {choice.Set}" + (Gain(choice) is not { Difference: not null } gain ? "."
@@ -242,14 +242,14 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
                 : $"{set.Set} is not yet separated from {Joined(ties, "or")}.";
         }
 
-        if (choice.Advice is TuneAdvice.Change && ReadoutLeads.MissOf(result, set.Set) is null
+        if (choice.Advice is TuneAdvice.Change && RankingLeaders.MissOf(result, set.Set) is null
             && set.Flags is { } flags)
             yield return $"Flags: {flags}";
         if (set.NeedsRelease && set.Changes.Any(one => one.IsFlag))
             yield return $"Do not set the flags of {set.Set} before the release: they were confirmed only with it.";
     }
 
-    private static IEnumerable<Prose> Fragility(ProposedSet set)
+    private static IEnumerable<RichText> Fragility(ProposedSet set)
     {
         if (set.WorstStep is { } step && (step.IsRuledOut || !step.IsWithinMargin))
         {

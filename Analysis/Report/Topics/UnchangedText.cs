@@ -7,11 +7,11 @@ namespace FlowSim.Analysis.Report;
 internal static class UnchangedText
 {
     /// <summary>The conclusion if no set differed, and the model variants that the finding leaves out.</summary>
-    public static Claims Of(ScenarioResult result)
+    public static AnswerContent Of(ScenarioResult result)
     {
         string[] builtIn =
             [.. result.Unchanged.Inputs.Where(one => !NoEffectFindings.IsFinding(result, one)).Select(one => one.Name)];
-        return new Claims
+        return new AnswerContent
         {
             Verdict = [Answer(result)],
             Assumptions = builtIn is [] ? []

@@ -15,18 +15,18 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
     private bool IsOfStrategies => result.Arms.All(arm => arm.Label == arm.Strategy) && result.Conditions.Count == 1;
 
     /// <summary>Null without an upgrade.</summary>
-    public static Claims? Of(ScenarioResult result) =>
+    public static AnswerContent? Of(ScenarioResult result) =>
         result.Divergence is { } rates ? new UpgradeEvidence(result, rates).Collect() : null;
 
     /// <summary>The rates, with the names that tables give their sets.</summary>
     public static DivergenceResult ByLabel(ScenarioResult result) =>
         result.Divergence! with { Arms = [.. result.Divergence.Arms.Select(arm => arm with { Name = arm.Set })] };
 
-    private Claims Collect()
+    private AnswerContent Collect()
     {
-        Claims common = new()
+        AnswerContent common = new()
         {
-            Assumptions = Gaps(rates).Select(gap => ("period", (Prose?)gap)),
+            Assumptions = Gaps(rates).Select(gap => ("period", (RichText?)gap)),
             Drawbacks = [.. Drawbacks(rates)],
             Values = RecoveryText.Values(result),
         };
@@ -38,7 +38,7 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
         bool hasKinds = result.Arms is [] || (isCompared ? IsOfStrategies : result.Conditions.Count == 1);
         string sets = Invariant($"{result.Sets.Count} {(IsOfStrategies ? "strategies" : "sets")}")
             + (result.Conditions.Count > 1 ? $" x {Count(result.Conditions.Count, "condition")}" : "");
-        return common + new Claims
+        return common + new AnswerContent
         {
             Size = isCompared ? Size(rates, sets) : Size(rates),
             Assumptions =
@@ -46,7 +46,7 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
                 ("divergence", !AnswerSubjects.HasNoRisk(result) ? null
                     : $"Divergence is zero {DivergenceRows.ByConstruction}, whatever the number of seeds."),
                 ("rejoins", isCompared ? RejoinText.Of(ByLabel(result)) : null),
-                .. downtime.BreakEvens().Select(text => ("chances", (Prose?)text)),
+                .. downtime.BreakEvens().Select(text => ("chances", (RichText?)text)),
             ],
             Evidence = [.. downtime.LeftOut()],
             Key = sweep?.Key(),
@@ -62,7 +62,7 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
         return result.Downtime is null ? tables : tables.Prepend(DowntimeTable.Of(result));
     }
 
-    private IEnumerable<Prose> Notes(SweepTable? sweep)
+    private IEnumerable<RichText> Notes(SweepTable? sweep)
     {
         if (sweep is null)
         {
@@ -72,7 +72,7 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
         else if (sweep is { HasLowerBounds: true })
         {
             yield return DivergenceTable.Censored
-                + (CompressionText.Hidden(result, ShownMetrics.MainMetric(result)) is { } why ? $" Also, {why}." : "");
+                + (CompressionText.Hidden(result, ReportedMetrics.MainMetric(result)) is { } why ? $" Also, {why}." : "");
         }
 
         if (result.RankingMetrics.Concat(result.Limits.Select(limit => limit.Metric)).Any(IsPause)
@@ -82,7 +82,7 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
                 + "downtime, and of at least 10 s.";
         }
 
-        foreach (Prose note in downtime.Notes()) yield return note;
+        foreach (RichText note in downtime.Notes()) yield return note;
         if (result.Limits.Count > 0)
             yield return "A limit is met if the confidence interval is within it, and broken if it is beyond it.";
 

@@ -19,7 +19,7 @@ internal sealed class ConsensusRecordings : IRunRecordings
     private const int WritesPerView = 3;
 
     /// <summary>Makes view changes take no disk time: in the recording, only writes of safety data took time.</summary>
-    internal static Seams AsRecorded { get; } = Seams.Default with { HasFreeViewChanges = true };
+    internal static TestHooks AsRecorded { get; } = TestHooks.Default with { HasFreeViewChanges = true };
 
     public string Name => "consensus";
 

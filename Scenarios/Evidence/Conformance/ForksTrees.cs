@@ -162,8 +162,8 @@ internal sealed class LeaderSequences : IRecordings
     private static KnownEpochs? Built(JsonElement c, byte[] source)
     {
         View first = c.View("firstView");
-        List<Seat> seats = [.. c.Get("weights").EnumerateArray()
-            .Select((weight, node) => new Seat(new NodeId(node), weight.GetUInt64(), false))];
+        List<CommitteeMember> seats = [.. c.Get("weights").EnumerateArray()
+            .Select((weight, node) => new CommitteeMember(new NodeId(node), weight.GetUInt64(), false))];
         var final = new View(first.Value + c.Unsigned("count") - 1);
         if (final < first) return null;
         try

@@ -35,7 +35,7 @@ internal sealed class ProtocolStates(string name, VersionSupport support) : IRec
             var id = new BlockId((ulong)number + 1);
             ids[block.Text("id")] = id;
             BlockId parent = ids.GetValueOrDefault(block.Text("parent"), Nowhere);
-            (Evolved? evolved, string? exception) = Evolve(snapshots, id, parent, block);
+            (TransitionResult? evolved, string? exception) = Evolve(snapshots, id, parent, block);
             comparison.Same("exception",
                 block.TryGetProperty("exception", out JsonElement fault) ? fault.GetString() : null, exception);
             comparison.Same("stateChanged", block.Flag("stateChanged"),
@@ -45,7 +45,7 @@ internal sealed class ProtocolStates(string name, VersionSupport support) : IRec
         }
     }
 
-    private static (Evolved? Evolved, string? Exception) Evolve(
+    private static (TransitionResult? Evolved, string? Exception) Evolve(
         Snapshots snapshots, BlockId id, BlockId parent, JsonElement block)
     {
         try

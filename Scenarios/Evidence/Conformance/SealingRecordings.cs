@@ -113,7 +113,7 @@ internal sealed class SealingRecordings : IRunRecordings
         /// <summary>
         /// Identifies incorrect results. Without an upgrade, the original execution rules count as correct.
         /// </summary>
-        private readonly Lineage lineage = new Scene(spec with
+        private readonly ReferenceExecution lineage = new ObservedState(spec with
         {
             Upgrade = spec.Upgrade ?? new UpgradeSpec { Images = [new Image("original", null, default, [])] },
         }).Lineage;

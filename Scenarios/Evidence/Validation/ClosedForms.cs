@@ -99,7 +99,7 @@ internal sealed class FirstFinality : IProbe
                 break;
             case Notice.Finalized { Block: var block } when block.Height > highest:
                 highest = block.Height;
-                if (block.View.Value <= Workbench.WarmupViews) break;
+                if (block.View.Value <= ValidationQueue.WarmupViews) break;
                 sum += entry.At.TotalSeconds - published[block.Id.Value];
                 count++;
                 break;
@@ -117,14 +117,14 @@ internal sealed class PacemakerTable : IPublishedFigures
 
     public string Title => "Timeout backoff";
 
-    public HeldAgainst HeldAgainst => HeldAgainst.Mathematics;
+    public ReferenceKind HeldAgainst => ReferenceKind.Mathematics;
 
     public string Setup =>
         "The timeout controller in isolation, with a consensus node's defaults (1,045 ms, factor 1.2 after 6 failed "
         + "rounds, at most 60 s). flow-go truncates timeouts to whole milliseconds, hence the margin of 1 ms per "
         + "round.";
 
-    public Func<FamilyResult> Prepare(Workbench bench) => Compare;
+    public Func<FamilyResult> Prepare(ValidationQueue bench) => Compare;
 
     private static FamilyResult Compare()
     {
@@ -136,7 +136,7 @@ internal sealed class PacemakerTable : IPublishedFigures
             controller.OnTimeout();
         }
 
-        List<Finding> findings = [];
+        List<ValidationResult> findings = [];
         foreach (int round in Rounds)
             findings.Add(Of($"PM-T-{round}", "timeout after failed rounds, s", 1, timeouts[round]));
         foreach (int count in Sums)
@@ -144,7 +144,7 @@ internal sealed class PacemakerTable : IPublishedFigures
         return new FamilyResult(findings, []);
     }
 
-    private static Finding Of(string row, string what, int rounds, double value) => Finding.Exact(
+    private static ValidationResult Of(string row, string what, int rounds, double value) => ValidationResult.Exact(
         new Target(row, what, "closed form",
             ClosedForms.Value(row), 0.001 * rounds), value);
 }

@@ -23,7 +23,7 @@ internal sealed class CoordinatedPause : IPublishedFigures
 
     public string Title => "Execution pause during a height-coordinated upgrade";
 
-    public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
+    public ReferenceKind HeldAgainst => ReferenceKind.Measurements;
 
     public string Setup =>
         "Profile mainnet-2025 with gossip, its 7 execution nodes and just enough other nodes to produce a block "
@@ -34,7 +34,7 @@ internal sealed class CoordinatedPause : IPublishedFigures
         + "deviation of the recorded pauses, half of the recorded 0.13 min, and 10 % of the median operator delay "
         + "for the closed form; they were fixed after one seed of three variants had been seen.";
 
-    public Func<FamilyResult> Prepare(Workbench bench)
+    public Func<FamilyResult> Prepare(ValidationQueue bench)
     {
         Func<double[]> loadByHand = Minutes(bench, "in-process-by-hand");
         Func<double[]> loadAtOnce = Minutes(bench, "in-process-at-once");
@@ -48,7 +48,7 @@ internal sealed class CoordinatedPause : IPublishedFigures
     }
 
     /// <summary>Schedules a scenario of hcu-pause.yaml; returns its pauses by seed.</summary>
-    public static Func<double[]> Minutes(Workbench bench, string scenario)
+    public static Func<double[]> Minutes(ValidationQueue bench, string scenario)
     {
         IEnumerable<PlannedRun> planned = Plan
             .Of(ScenarioFile.Of("hcu-pause", OwnFile.Read("hcu-pause.yaml").Text))
@@ -60,16 +60,16 @@ internal sealed class CoordinatedPause : IPublishedFigures
 
     private static FamilyResult Compare(Swap loadByHand, Swap loadAtOnce, Swap reachByHand, Swap reachAtOnce)
     {
-        Finding[] findings =
+        ValidationResult[] findings =
         [
             Of(loadByHand).AsUnlike(WhyLoadByHand),
             Of(loadAtOnce).NotIndependent(WhyLoadAtOnce),
             Of(reachByHand).AsUnlike(WhyReachByHand),
             Of(reachAtOnce).AsFit(WhyReachAtOnce),
-            Finding.Of(new Target("pause-by-hand-more", "manual minus automatic restart, with the service, paired, min",
+            ValidationResult.Of(new Target("pause-by-hand-more", "manual minus automatic restart, with the service, paired, min",
                 "closed form HCU-RETURN-7", Second(7), ReturnMargin), Less(reachByHand, reachAtOnce)) with
             {
-                Against = HeldAgainst.Mathematics,
+                Against = ReferenceKind.Mathematics,
             },
         ];
         return new FamilyResult(findings, Notes([loadByHand, loadAtOnce, reachByHand, reachAtOnce]));
@@ -94,10 +94,10 @@ internal sealed class CoordinatedPause : IPublishedFigures
         "the 8 s to connect are the recorded pause itself. The model adds 2 s, because a node exits only once the "
         + "boundary is finalized";
 
-    private static Finding Of(Swap way) => Of(way.Name, way.Booked, way.Minutes);
+    private static ValidationResult Of(Swap way) => Of(way.Name, way.Booked, way.Minutes);
 
     /// <summary>Compares simulated pauses, in minutes, with the recorded ones of one period.</summary>
-    public static Finding Of(string name, BookedPauses recorded, double[] minutes) => Finding.Of(
+    public static ValidationResult Of(string name, BookedPauses recorded, double[] minutes) => ValidationResult.Of(
         new Target($"pause-{name}", $"execution pause, {name.Replace('-', ' ')}, min",
             string.Create(CultureInfo.InvariantCulture, $"{Booked}{recorded.Minutes.Count}"), recorded.Mean,
             ReferenceEquals(recorded, BookedPauses.Service) ? ServiceMargin : recorded.StandardDeviation),

@@ -52,7 +52,7 @@ internal static class CruiseNetwork
         var script = milliseconds.ToDictionary(
             one => Origin + one.View, one => SimDuration.FromMilliseconds(one.Milliseconds));
         var curve = new ErrorCurve(node);
-        Seams stretched = Seams.Default with
+        TestHooks stretched = TestHooks.Default with
         {
             Participant = start => new StretchedViews(new Replica(start), script),
         };
@@ -66,7 +66,7 @@ internal static class CruiseNetwork
 /// A view lasts from one block's publication to the next, so the next view's leader applies the delay.
 /// </remarks>
 /// <param name="script">Views and their minimum durations.</param>
-internal sealed class StretchedViews(ICore honest, IReadOnlyDictionary<ulong, SimDuration> script) : LyingCore(honest)
+internal sealed class StretchedViews(ICore honest, IReadOnlyDictionary<ulong, SimDuration> script) : ByzantineCore(honest)
 {
     private View seen;
     private SimTime seenAt;
@@ -138,14 +138,14 @@ internal sealed class CruiseDisturbance : IPublishedFigures
 
     public string Title => "Cruise controller response to two long views";
 
-    public HeldAgainst HeldAgainst => HeldAgainst.Authors;
+    public ReferenceKind HeldAgainst => ReferenceKind.Authors;
 
     public string Setup =>
         $"Seven replicas without network latency. {CruiseNetwork.Text} Leaders stretch view 27 to 1.51 s, 28 to "
         + "2.48 s, 69 to 1.33 s and 80 to 1.365 s. With noise: message delays are uniform from 0 to 200 ms; 20 seeds; "
         + "one node's error. Invariant checks are off, as the leaders deliberately ignore the controller.";
 
-    public Func<FamilyResult> Prepare(Workbench bench)
+    public Func<FamilyResult> Prepare(ValidationQueue bench)
     {
         RunSpec[] specs = [.. Enumerable.Range(1, Seeds).Select(seed => CruiseNetwork.Of(7, (ulong)seed, 400, 0.06) with
         {
@@ -155,7 +155,7 @@ internal sealed class CruiseDisturbance : IPublishedFigures
         return () => new FamilyResult([.. Silent(0.06), .. Noisy(noisy()), .. Silent(0.6)], []);
     }
 
-    private static IEnumerable<Finding> Silent(double ki)
+    private static IEnumerable<ValidationResult> Silent(double ki)
     {
         bool isPublished = ki < 0.1;
         string set = ki.ToString("0.##", CultureInfo.InvariantCulture);
@@ -164,22 +164,22 @@ internal sealed class CruiseDisturbance : IPublishedFigures
             : "the published plot used KI 0.06; flow-go's default of 0.6 overshoots more, so flow-go's plots do not "
                 + "show its default controller";
         ErrorCurve curve = CruiseNetwork.Run(CruiseNetwork.Of(7, 1, 200, ki), Disturbed, 0);
-        yield return Finding.Exact(
+        yield return ValidationResult.Exact(
             new Target($"030-peak-KI{set}", $"largest error, KI {set}, s", Source30, 1.49, 0.05), curve.Max(From, To))
             .NotIndependent(WhyPeak);
-        yield return Finding.Exact(
+        yield return ValidationResult.Exact(
             new Target($"030-undershoot-KI{set}", $"smallest error, KI {set}, s", Source30, -0.58, 0.06),
             curve.Min(From, To), why);
     }
 
-    private static IEnumerable<Finding> Noisy(Swing[] seen)
+    private static IEnumerable<ValidationResult> Noisy(Swing[] seen)
     {
-        yield return Finding.Of(new Target("028-peak", "largest error, s", Source28, 1.5, 0.2),
+        yield return ValidationResult.Of(new Target("028-peak", "largest error, s", Source28, 1.5, 0.2),
             [.. seen.Select(run => run.Peak)],
             "noise raises the peak, and the published plot does not state its noise level").NotIndependent(WhyPeak);
-        yield return Finding.Of(new Target("028-undershoot", "smallest error after it, s", Source28, -0.6, 0.2),
+        yield return ValidationResult.Of(new Target("028-undershoot", "smallest error after it, s", Source28, -0.6, 0.2),
             [.. seen.Select(run => run.Undershoot)]);
-        yield return Finding.Of(
+        yield return ValidationResult.Of(
             new Target("028-steady", "share of views 100 to 390 with an error beyond 0.2 s", Source28, 0, 0.1),
             [.. seen.Select(run => run.Unsteady)]);
     }

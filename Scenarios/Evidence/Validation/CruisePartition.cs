@@ -31,7 +31,7 @@ internal sealed class CruisePartition : IPublishedFigures
 
     public string Title => "Cruise controller response to a 100 s stall";
 
-    public HeldAgainst HeldAgainst => HeldAgainst.Authors;
+    public ReferenceKind HeldAgainst => ReferenceKind.Authors;
 
     public string Setup => string.Create(CultureInfo.InvariantCulture,
         $"94 replicas without latency. {CruiseNetwork.Text} All pause for 100 s. The share of offline nodes is not ")
@@ -40,14 +40,14 @@ internal sealed class CruisePartition : IPublishedFigures
         + string.Create(CultureInfo.InvariantCulture,
             $"implies {100 * LostShare:F1} % failed views, or {Offline} of 94 nodes. 10 seeds.");
 
-    public Func<FamilyResult> Prepare(Workbench bench)
+    public Func<FamilyResult> Prepare(ValidationQueue bench)
     {
         Func<Rebound[]> published = Runs(bench, 0.06);
         Func<Rebound[]> shipped = Runs(bench, 0.6);
         return () => new FamilyResult([.. Compare(published(), 0.06), .. Compare(shipped(), 0.6)], []);
     }
 
-    private static Func<Rebound[]> Runs(Workbench bench, double ki)
+    private static Func<Rebound[]> Runs(ValidationQueue bench, double ki)
     {
         RunSpec[] specs = [.. Enumerable.Range(1, Seeds).Select(seed => Spec((ulong)seed, ki))];
         return bench.Each(specs, spec =>
@@ -58,20 +58,20 @@ internal sealed class CruisePartition : IPublishedFigures
         });
     }
 
-    private static IEnumerable<Finding> Compare(Rebound[] seen, double ki)
+    private static IEnumerable<ValidationResult> Compare(Rebound[] seen, double ki)
     {
         string set = ki.ToString("0.##", CultureInfo.InvariantCulture);
         string why = (ki < 0.1 ? "" : "the plot used KI 0.06, while flow-go's default is 0.6; ")
             + "the published plot shows one run, and failed views make runs differ by many seconds";
-        yield return Finding.Of(new Target($"000-peak-KI{set}", $"largest error, KI {set}, s", Source, 100, 5, 1),
+        yield return ValidationResult.Of(new Target($"000-peak-KI{set}", $"largest error, KI {set}, s", Source, 100, 5, 1),
             [.. seen.Select(run => run.Peak)],
             "the published plot starts with zero error; here nodes are offline from the start, so there is an error "
             + "before the stall, and both the stalled view and the next one fail");
-        Finding crossing = Finding.Of(
+        ValidationResult crossing = ValidationResult.Of(
             new Target($"000-crossing-KI{set}", $"view in which the error crosses zero, KI {set}", Source,
                 PublishedCrossing, 50, 0), [.. seen.Select(run => run.Crossing)]);
         yield return crossing.AsFit("the number of offline nodes is fitted on the published crossing");
-        yield return Finding.Of(
+        yield return ValidationResult.Of(
             new Target($"000-undershoot-KI{set}", $"smallest error after it, KI {set}, s", Source, -9, 3, 1),
             [.. seen.Select(run => run.Undershoot)], why);
     }

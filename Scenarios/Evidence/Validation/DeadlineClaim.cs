@@ -22,7 +22,7 @@ internal sealed class DeadlineClaim : IPublishedFigures
 
     public string Title => "Epoch deadline with offline or late leaders";
 
-    public HeldAgainst HeldAgainst => HeldAgainst.Authors;
+    public ReferenceKind HeldAgainst => ReferenceKind.Authors;
 
     public string Setup =>
         "Profile mainnet-2024, 94 consensus nodes, τ0 800 ms; 20 seeds of a 1,000-view epoch. Faulty nodes are drawn "
@@ -32,7 +32,7 @@ internal sealed class DeadlineClaim : IPublishedFigures
         + "cannot be recovered. Over mainnet's 756,000 views random variation averages out, so what matters is the "
         + "mean view time: if its CI lies above 800 ms, a weekly epoch misses its deadline by hours.";
 
-    public Func<FamilyResult> Prepare(Workbench bench)
+    public Func<FamilyResult> Prepare(ValidationQueue bench)
     {
         Func<DeadlineRow> healthy = DeadlineRow.Of(bench, 0, "off");
         ILookup<string, Func<DeadlineRow>> bad =
@@ -62,10 +62,10 @@ internal sealed class DeadlineClaim : IPublishedFigures
         return new FamilyResult([.. claimed.Select(Judged)], [.. rows, "", Answer(answers)]);
     }
 
-    private static Finding Judged(DeadlineRow row)
+    private static ValidationResult Judged(DeadlineRow row)
     {
         string percent = row.Percent.ToString(CultureInfo.InvariantCulture);
-        return Finding.OfShare(
+        return ValidationResult.OfShare(
             new Target($"deadline-{row.How.Replace(' ', '-')}-{percent}",
                 $"share of epochs on time with {percent} % {row.How}", Source, 1, 0.2, 2), row.OnTime, row.Runs);
     }

@@ -12,7 +12,7 @@ internal sealed class EpochLosses : IPublishedFigures
 
     public string Title => "Failed views in mainnet's epochs";
 
-    public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
+    public ReferenceKind HeldAgainst => ReferenceKind.Measurements;
 
     public string Setup =>
         "Profile mainnet-2024 with gossip, consensus nodes only: 20 seeds of 3,000 views with `outages: ordinary`, "
@@ -24,7 +24,7 @@ internal sealed class EpochLosses : IPublishedFigures
         + "timestamps and the failed views between them; without a controller it would have been 0.803 s, hence the "
         + "margin.";
 
-    public Func<FamilyResult> Prepare(Workbench bench)
+    public Func<FamilyResult> Prepare(ValidationQueue bench)
     {
         Func<RunFigures[]> none = Runs(bench, "", 1000, 10);
         Func<RunFigures[]> ordinary = Runs(bench, "outages: ordinary", 3000, 20);
@@ -39,18 +39,18 @@ internal sealed class EpochLosses : IPublishedFigures
         MeasuredQuantity failed = new("mainnet", "failed views");
         return new FamilyResult(
         [
-            Finding.Of(new Target("lost-views", "views without a block per 1000, epochs' median", Source, 1.64, 1.4, 2),
+            ValidationResult.Of(new Target("lost-views", "views without a block per 1000, epochs' median", Source, 1.64, 1.4, 2),
                 ValuesOf(none, FinalizedChain.LostViews))
                 .AsUnlike("this run has no outages, which is the default, and a real network always has some")
                 .About(failed, "without outages"),
-            Finding.Of(new Target("lost-views-ordinary", "the same with ordinary outages", Source, 1.64, 0.3, 2),
+            ValidationResult.Of(new Target("lost-views-ordinary", "the same with ordinary outages", Source, 1.64, 0.3, 2),
                 ValuesOf(ordinary, FinalizedChain.LostViews)).AsFit("the outage rate is fitted on this value")
                 .About(failed, "with ordinary outages"),
-            Finding.Of(new Target("march-2025-blocks", "blocks per second while an operator's nodes were offline",
+            ValidationResult.Of(new Target("march-2025-blocks", "blocks per second while an operator's nodes were offline",
                 March, 1, 0.05), ValuesOf(wrong, BlockRate.Rate))
                 .AsFit("the number of offline nodes is not published; 10 of 94 is fitted on this value")
                 .About(new MeasuredQuantity(March, "block rate")),
-            Finding.Of(new Target("march-2025-view-time", "mean view time in that period, s", March, 0.8, 0.001, 4),
+            ValidationResult.Of(new Target("march-2025-view-time", "mean view time in that period, s", March, 0.8, 0.001, 4),
                 ValuesOf(wrong, ViewTimes.Mean)).About(new MeasuredQuantity(March, "view time")),
         ], Table(none, ordinary, wrong));
     }
@@ -91,7 +91,7 @@ internal sealed class EpochLosses : IPublishedFigures
             + FormattableString.Invariant($"| {ascending[0]:F1} | {ascending[^1]:F1} |");
     }
 
-    private static Func<RunFigures[]> Runs(Workbench bench, string trouble, int views, int seeds) =>
+    private static Func<RunFigures[]> Runs(ValidationQueue bench, string trouble, int views, int seeds) =>
         bench.Each(WrittenRuns.Of(string.Create(CultureInfo.InvariantCulture, $$"""
             profile: mainnet-2024
             nodes: { consensus: 94, collection: 0, execution: 0, verification: 0, access: 0 }

@@ -18,7 +18,7 @@ internal sealed class EvmLatency : IPublishedFigures
 
     public string Title => "Time to an EVM receipt on mainnet";
 
-    public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
+    public ReferenceKind HeldAgainst => ReferenceKind.Measurements;
 
     public string Setup =>
         "The runs of `transactions` at its fitted load, except that access nodes fetch collections at once: 6 seeds of "
@@ -32,7 +32,7 @@ internal sealed class EvmLatency : IPublishedFigures
         + "and a third provider's slower round trips blur the retries. The margin is that of `transactions`, and "
         + "**comparing quantiles instead of shares was chosen after seeing the results**, so the shares are given too.";
 
-    public Func<FamilyResult> Prepare(Workbench bench)
+    public Func<FamilyResult> Prepare(ValidationQueue bench)
     {
         Func<double[][]> runs = bench.Each(WrittenRuns.Of($$"""
             profile: mainnet-2025
@@ -53,7 +53,7 @@ internal sealed class EvmLatency : IPublishedFigures
     {
         Month[] months = [.. OwnFile.Rows("probe-evm.csv").Select(row => Month.Of([.. row.Select(cell => cell.Text)]))];
         Month all = months.Single(month => month.Name is ProbeSample.Pooled);
-        Finding[] findings = [.. Retries.Zip(all.Shares, Compared)];
+        ValidationResult[] findings = [.. Retries.Zip(all.Shares, Compared)];
         return new FamilyResult(findings,
         [
             .. findings.Zip(Retries, all.Shares).Where(one => one.First.Verdict == FigureVerdict.Agrees).Select(one =>
@@ -74,12 +74,12 @@ internal sealed class EvmLatency : IPublishedFigures
         string Measured(Retry retry, double share) =>
             $"{Percent(share)} ({QuantityVerdict.Error(At(share).Average(), retry.Seconds)})";
 
-        Finding Compared(Retry retry, double share)
+        ValidationResult Compared(Retry retry, double share)
         {
             string quantile = Invariant($"p{100 * share:0.0}");
             Target target = new($"evm-{retry.Name}-retry", $"{Receipt.Name}, {quantile}, s",
                 Invariant($"mainnet's EVM probes, n={all.Probes}"), retry.Seconds, ProbedLatency.UsualMargin, 2);
-            return Finding.Of(target, At(share), Gateway).About(Receipt, quantile);
+            return ValidationResult.Of(target, At(share), Gateway).About(Receipt, quantile);
         }
     }
 

@@ -32,7 +32,7 @@ internal sealed class GossipHops : IPublishedFigures
 
     public string Title => "Hop counts in a GossipSub mesh";
 
-    public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
+    public ReferenceKind HeldAgainst => ReferenceKind.Measurements;
 
     public string Setup =>
         "The simulator's mesh with the measured clients' parameters (D 6, bounds 4 and 12), 20 seeds; nothing is "
@@ -45,21 +45,21 @@ internal sealed class GossipHops : IPublishedFigures
         + "binomial sampling errors of its 999 receivers. The mesh degree is from the same testbed (nwaku pull "
         + "request 2168; 6.124 with an upper bound of 8), with a margin of 5 %.";
 
-    public Func<FamilyResult> Prepare(Workbench bench) => () =>
+    public Func<FamilyResult> Prepare(ValidationQueue bench) => () =>
     {
         int[][] last = [.. Meshes(WhiteblockNodes).Select(hops => hops.Select(from => from.Max()).ToArray())];
         (double Degree, int[] Flooded)[] large = [.. Meshes(WakuNodes).Select(hops =>
             (hops.Average(from => from.Count(count => count == 1)), AfterFloodPublish(hops, Flooded)))];
         return new FamilyResult(
         [
-            Finding.Of(new Target("hops-95-last", "last delivery hop, 95 nodes, mean over senders", Whiteblock,
+            ValidationResult.Of(new Target("hops-95-last", "last delivery hop, 95 nodes, mean over senders", Whiteblock,
                 4, 0.5, 2), [.. last.Select(senders => senders.Average())]).AsUnlike(Sparse).About(LastHop, "mean"),
-            Finding.Of(new Target("hops-95-last-4", "share of senders whose last delivery hop is 4", Whiteblock,
+            ValidationResult.Of(new Target("hops-95-last-4", "share of senders whose last delivery hop is 4", Whiteblock,
                 0.95, 0.05), [.. last.Select(senders => Share(senders, 4))]).AsUnlike(Sparse)
                 .About(LastHop, "share of 4"),
-            Finding.Of(new Target("mesh-degree-1000", "mean mesh degree, 1,000 nodes", "Waku, 2023", 6.129, 0.31, 2),
+            ValidationResult.Of(new Target("mesh-degree-1000", "mean mesh degree, 1,000 nodes", "Waku, 2023", 6.129, 0.31, 2),
                 [.. large.Select(mesh => mesh.Degree)]).AsUnlike(Outbound).About(Degree),
-            .. WakuShares.Select(step => Finding.Of(
+            .. WakuShares.Select(step => ValidationResult.Of(
                 new Target(FormattableString.Invariant($"hops-1000-{step.Hops}"),
                     FormattableString.Invariant($"share of 999 receivers reached in exactly {step.Hops} hops"), Waku,
                     step.Share, Math.Round(1.96 * Math.Sqrt(step.Share * (1 - step.Share) / (WakuNodes - 1)), 3)),

@@ -34,7 +34,7 @@ internal sealed class JolteonLatency : IPublishedFigures
 
     public string Title => "Jolteon over five AWS regions";
 
-    public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
+    public ReferenceKind HeldAgainst => ReferenceKind.Measurements;
 
     public string Setup =>
         "Profile jolteon-aws: direct delivery as in the testbed, no publication delay. Latency is the time from a "
@@ -45,14 +45,14 @@ internal sealed class JolteonLatency : IPublishedFigures
         + "times at 10,000 transactions per second; its standard deviations are 191, 25 and 4 ms for 10, 20 and 50 "
         + "nodes. The margin is 5 %, or the testbed's standard deviation with offline nodes.";
 
-    public Func<FamilyResult> Prepare(Workbench bench)
+    public Func<FamilyResult> Prepare(ValidationQueue bench)
     {
-        List<Func<Finding>> findings = [];
+        List<Func<ValidationResult>> findings = [];
         foreach (int nodes in (int[])[10, 20, 50])
         {
             Add($"JOLTEON-NET-{Text(nodes)}", $"first commit, network only, {Text(nodes)} nodes, s",
                 "half round trips", 0.3155, 0.003, ByNetworkAlone(bench, nodes),
-                finding => finding with { Against = HeldAgainst.Mathematics });
+                finding => finding with { Against = ReferenceKind.Mathematics });
         }
 
         foreach ((int nodes, double seconds) in Measured)
@@ -84,8 +84,8 @@ internal sealed class JolteonLatency : IPublishedFigures
         return () => new FamilyResult([.. findings.Select(finding => finding())], []);
 
         void Add(string id, string what, string source, double seconds, double margin, Func<double[]> runs,
-            Func<Finding, Finding> classify) =>
-            findings.Add(() => classify(Finding.Of(new Target(id, what, source, seconds, margin, 4), runs())));
+            Func<ValidationResult, ValidationResult> classify) =>
+            findings.Add(() => classify(ValidationResult.Of(new Target(id, what, source, seconds, margin, 4), runs())));
     }
 
     private const string FitOfRelease =
@@ -111,7 +111,7 @@ internal sealed class JolteonLatency : IPublishedFigures
         "includes batch transfer, and depends on the offline nodes' positions in the leader rotation, which are not "
         + FormattableString.Invariant($"published. Simulated rotations give {runs.Min():F1} to {runs.Max():F1} s");
 
-    private static Func<double[]> ByNetworkAlone(Workbench bench, int nodes) => bench.Each(
+    private static Func<double[]> ByNetworkAlone(ValidationQueue bench, int nodes) => bench.Each(
         WrittenRuns.Of($$"""
             profile: jolteon-aws
             nodes: { consensus: {{Text(nodes)}} }
@@ -121,7 +121,7 @@ internal sealed class JolteonLatency : IPublishedFigures
             duration: { views: 1000 }
             """), measured => measured[FinalityTimes.FirstMean.Name]!.Value, WarmupViews);
 
-    private static Func<double[]> Runs(Workbench bench, int nodes, string keys) => bench.Each(
+    private static Func<double[]> Runs(ValidationQueue bench, int nodes, string keys) => bench.Each(
         WrittenRuns.Of($$"""
             profile: jolteon-aws
             nodes: { consensus: {{Text(nodes)}} }

@@ -22,7 +22,7 @@ internal sealed class MainnetFigures : IPublishedFigures
 
     public string Title => "Protocol runtime and finality of mainnet";
 
-    public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
+    public ReferenceKind HeldAgainst => ReferenceKind.Measurements;
 
     public string Setup =>
         "Profiles mainnet-2024 and mainnet-2023-april with gossip, consensus nodes only, and the flags of the time: "
@@ -33,7 +33,7 @@ internal sealed class MainnetFigures : IPublishedFigures
         + "release, which implies 518 to 545 ms. That release replaced the signature library and made other changes "
         + "to the cryptography; the model attributes the whole gain to a signature check 4.4 times as fast.";
 
-    public Func<FamilyResult> Prepare(Workbench bench)
+    public Func<FamilyResult> Prepare(ValidationQueue bench)
     {
         Func<RunFigures[]> now = Runs(bench, "mainnet-2024", 94, 800, "");
         Func<RunFigures[]> slowSignatures = Runs(bench, "mainnet-2024", 94, 800, "",
@@ -56,24 +56,24 @@ internal sealed class MainnetFigures : IPublishedFigures
     private static FamilyResult Compare(RunFigures[] now, RunFigures[] slowSignatures, RunFigures[] before,
         double[] testGain, RunFigures[] large, (string Variant, RunFigures[] Runs)[] predicted)
     {
-        Finding[] findings =
+        ValidationResult[] findings =
         [
-            Finding.Of(new Target("runtime-2024", "protocol runtime, s", Source, 0.218, 0.011),
+            ValidationResult.Of(new Target("runtime-2024", "protocol runtime, s", Source, 0.218, 0.011),
                 ValuesOf(now, PublicationDelays.ProtocolRuntime)).AsFit(Fitted).About(Runtime, "2024"),
-            Finding.Of(new Target("runtime-before-february-2024",
+            ValidationResult.Of(new Target("runtime-before-february-2024",
                 "the same with the former signature library, s", "derived", 0.53, 0.027),
                 ValuesOf(slowSignatures, PublicationDelays.ProtocolRuntime)).AsFit(Fitted)
                 .About(Runtime, "January 2024"),
-            Finding.Of(new Target("runtime-2023", "protocol runtime in April and May 2023, 122 nodes, s", Source,
+            ValidationResult.Of(new Target("runtime-2023", "protocol runtime in April and May 2023, 122 nodes, s", Source,
                 0.827, 0.041), ValuesOf(large, PublicationDelays.ProtocolRuntime), Why2023).About(Runtime, "2023"),
-            Finding.Of(new Target("finality-gain",
+            ValidationResult.Of(new Target("finality-gain",
                 "reduction of median finalization time from τ0 1,250 to 800 ms, share", Source,
-                0.36, 0.03), Gain(before, now), WhyGain) with { Against = HeldAgainst.Authors },
-            Finding.Of(new Target("finality-gain-KI0.06", "the same with KI 0.06, share", Source, 0.36, 0.03),
-                testGain) with { Against = HeldAgainst.Authors },
-            Finding.Of(new Target("finality-gain-mean",
+                0.36, 0.03), Gain(before, now), WhyGain) with { Against = ReferenceKind.Authors },
+            ValidationResult.Of(new Target("finality-gain-KI0.06", "the same with KI 0.06, share", Source, 0.36, 0.03),
+                testGain) with { Against = ReferenceKind.Authors },
+            ValidationResult.Of(new Target("finality-gain-mean",
                 "reduction of mean time to first finalization, with the default KI, share", Source, 0.36, 0.03),
-                Gain(before, now, FinalityTimes.FirstMean)) with { Against = HeldAgainst.Authors },
+                Gain(before, now, FinalityTimes.FirstMean)) with { Against = ReferenceKind.Authors },
         ];
         return new FamilyResult(findings, Predictions(predicted, now));
     }
@@ -107,7 +107,7 @@ internal sealed class MainnetFigures : IPublishedFigures
             + $"views left by a TC: {Mean(ValuesOf(now, ViewTimes.LeftByTc), 1)}",
     ];
 
-    private static Func<RunFigures[]> Runs(Workbench bench, string profile, int nodes, int tau, string parameters,
+    private static Func<RunFigures[]> Runs(ValidationQueue bench, string profile, int nodes, int tau, string parameters,
         string processing = "")
     {
         bool isLarge = nodes > 94;
@@ -141,7 +141,7 @@ internal sealed class SevenNodes : IPublishedFigures
 
     public string Title => "Seven nodes whose leaders observe their own blocks";
 
-    public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
+    public ReferenceKind HeldAgainst => ReferenceKind.Measurements;
 
     public string Setup =>
         "Profile testnet-2024 with gossip: seven nodes in one region, τ0 800 ms; 20 seeds of 1,000 views, 100 of them "
@@ -151,20 +151,20 @@ internal sealed class SevenNodes : IPublishedFigures
         + "**Its margin is that range,** so `agrees` says only that the simulated value lies in it, and the error "
         + "refers to its middle. The value is 1 minus the ratio of mean view time to mean target view duration.";
 
-    public Func<FamilyResult> Prepare(Workbench bench)
+    public Func<FamilyResult> Prepare(ValidationQueue bench)
     {
         Func<double[]> early = Runs(bench, "at-construction");
         Func<double[]> now = Runs(bench, "at-publication");
         return () => new FamilyResult(
         [
-            Finding.Of(new Target("own-block-early", "share below own target, own block observed when built", Source,
+            ValidationResult.Of(new Target("own-block-early", "share below own target, own block observed when built", Source,
                 0.075, 0.025), early()).About(Shortfall),
-            Finding.Of(new Target("own-block-now", "the same, observed when published: not below, so 0 to 5 % above",
-                "flow-go since then", -0.025, 0.025), now()) with { Against = HeldAgainst.Authors },
+            ValidationResult.Of(new Target("own-block-now", "the same, observed when published: not below, so 0 to 5 % above",
+                "flow-go since then", -0.025, 0.025), now()) with { Against = ReferenceKind.Authors },
         ], []);
     }
 
-    private static Func<double[]> Runs(Workbench bench, string observed) => bench.Each(
+    private static Func<double[]> Runs(ValidationQueue bench, string observed) => bench.Each(
         WrittenRuns.Of($$"""
             profile: testnet-2024
             parameters: { constants: { observe-own-block: {{observed}} } }

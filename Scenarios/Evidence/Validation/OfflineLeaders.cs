@@ -21,7 +21,7 @@ internal sealed class OfflineLeaders : IPublishedFigures
 
     public string Title => "View time, block rate, finality and timeouts with offline nodes";
 
-    public HeldAgainst HeldAgainst => HeldAgainst.Mathematics;
+    public ReferenceKind HeldAgainst => ReferenceKind.Mathematics;
 
     public string Setup =>
         "20 nodes of equal weight without latency or processing time, a fixed 800 ms per view (both controller limits) "
@@ -29,18 +29,18 @@ internal sealed class OfflineLeaders : IPublishedFigures
         + "is offline. Reference values are the rows LDR, flow-cc of `Scenarios/Data/closed-forms.csv` in FlowSim's "
         + "source code.";
 
-    public Func<FamilyResult> Prepare(Workbench bench)
+    public Func<FamilyResult> Prepare(ValidationQueue bench)
     {
         (int Offline, Func<Observed[]> Runs)[] cases = [.. Offline.Select(offline => (offline, Runs(bench, offline)))];
         return () => new FamilyResult([.. cases.SelectMany(each => Compare(each.Offline, each.Runs()))], []);
     }
 
-    private static Func<Observed[]> Runs(Workbench bench, int offline)
+    private static Func<Observed[]> Runs(ValidationQueue bench, int offline)
     {
         RunSpec[] specs = [.. Enumerable.Range(1, Seeds).Select(seed => Spec((ulong)seed, offline))];
         return bench.Each(specs, spec =>
         {
-            var observer = new RunObserver(new RunKey("", "", spec.Seed), spec, Workbench.WarmupViews);
+            var observer = new RunObserver(new RunKey("", "", spec.Seed), spec, ValidationQueue.WarmupViews);
             var finality = new FirstFinality();
             bench.Run(spec, new Pair(observer, finality));
             Measurement measured = observer.Measure();
@@ -50,7 +50,7 @@ internal sealed class OfflineLeaders : IPublishedFigures
         });
     }
 
-    private static IEnumerable<Finding> Compare(int offline, Observed[] seen)
+    private static IEnumerable<ValidationResult> Compare(int offline, Observed[] seen)
     {
         string p = ((double)offline / Nodes).ToString("0.##", CultureInfo.InvariantCulture);
         yield return Of("VIEW", "mean view time, s", p, 0.005, seen.Select(run => run.ViewTime));
@@ -59,13 +59,13 @@ internal sealed class OfflineLeaders : IPublishedFigures
         yield return Of("TO1000", "views left by TC, per 1000", p, 0.05, seen.Select(run => run.Timeouts));
     }
 
-    private static Finding Of(string kind, string what, string p, double margin, IEnumerable<double> runs)
+    private static ValidationResult Of(string kind, string what, string p, double margin, IEnumerable<double> runs)
     {
         string row = $"LDR-{kind}-flow-cc-{p}";
         double expected = ClosedForms.Value(row);
         var figure = new Target(row, $"{what}, {p} offline", "closed form", expected,
             Math.Max(LeastMargin, margin * expected), 4);
-        return Finding.Of(figure, [.. runs]);
+        return ValidationResult.Of(figure, [.. runs]);
     }
 
     private static double Value(Measurement measured, MetricDefinition metric) =>

@@ -15,7 +15,7 @@ internal sealed class PauseBacktest : IPublishedFigures
 
     public string Title => "Leave-one-out prediction of recorded HCU pauses";
 
-    public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
+    public ReferenceKind HeldAgainst => ReferenceKind.Measurements;
 
     public string Setup =>
         "For each height-coordinated upgrade (HCU), one constant is fitted so that the median simulated pause equals "
@@ -26,7 +26,7 @@ internal sealed class PauseBacktest : IPublishedFigures
         + "the time to connect to the ledger service. The margins were fixed before the first run, when a "
         + "calculation had already favoured the second constant.";
 
-    public Func<FamilyResult> Prepare(Workbench bench)
+    public Func<FamilyResult> Prepare(ValidationQueue bench)
     {
         Func<double[]> byHand = CoordinatedPause.Minutes(bench, "service-by-hand");
         Func<double[]> atOnce = CoordinatedPause.Minutes(bench, "service-at-once");
@@ -88,7 +88,7 @@ internal sealed class PauseBacktest : IPublishedFigures
         return new FamilyResult([.. fits.Select(Of)], notes);
     }
 
-    private static Finding Of(Fit fit) => Finding.OfShare(
+    private static ValidationResult Of(Fit fit) => ValidationResult.OfShare(
         new Target($"backtest-{fit.Name}", $"recorded pauses inside the 80 % interval; fitted: {fit.Fitted}",
             string.Create(CultureInfo.InvariantCulture, $"agendas of onflow/flow, {fit.Booked.Updates.Count} updates"),
             Promised, Margin, 2), fit.Inside(fit.Booked), fit.Booked.Updates.Count,

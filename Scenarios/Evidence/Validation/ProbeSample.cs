@@ -41,7 +41,7 @@ internal sealed record ProbeSample(string Network, string Sample, string Name, s
     public ProbedMonth Measured(ProbedLatency latency) => Months(latency).Single(month => month.Name is Pooled);
 
     /// <summary>One finding per quantile, against all months together.</summary>
-    public IEnumerable<Finding> Compare(ProbedLatency latency, RunFigures[] runs, string explanation = "")
+    public IEnumerable<ValidationResult> Compare(ProbedLatency latency, RunFigures[] runs, string explanation = "")
     {
         ProbedMonth measured = Measured(latency);
         foreach ((int i, double seconds) in measured.Quantiles.Index())
@@ -50,7 +50,7 @@ internal sealed record ProbeSample(string Network, string Sample, string Name, s
             Target target = new($"{Prefix}{latency.Id}-{quantile}", $"{latency.Name}, {quantile}, s",
                 Invariant($"{Name}, n={measured.Probes}"), seconds,
                 quantile is "p99" ? Math.Round(TailMargin * seconds, 2) : latency.Margin);
-            yield return Finding.Of(target, [.. runs.Select(run => run[latency.Metrics[i]])], explanation)
+            yield return ValidationResult.Of(target, [.. runs.Select(run => run[latency.Metrics[i]])], explanation)
                 .About(new MeasuredQuantity(Name, latency.Name), quantile);
         }
     }

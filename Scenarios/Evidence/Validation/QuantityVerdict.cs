@@ -8,7 +8,7 @@ internal sealed record MeasuredQuantity(string Network, string Name);
 /// <summary>All comparisons with the measurements of one quantity.</summary>
 /// <param name="Families">The ids of the families that have its values.</param>
 internal sealed record QuantityVerdict(
-    MeasuredQuantity Quantity, IReadOnlyList<Finding> Values, IReadOnlyList<string> Families)
+    MeasuredQuantity Quantity, IReadOnlyList<ValidationResult> Values, IReadOnlyList<string> Families)
 {
     /// <summary>A miss outweighs any match, and a value that is evidence outweighs those that are not.</summary>
     private static readonly FigureVerdict[] Precedence =
@@ -23,7 +23,7 @@ internal sealed record QuantityVerdict(
     [
         .. from each in families
            from finding in each.Result.Findings
-           where (finding.Against ?? each.Family.HeldAgainst) == HeldAgainst.Measurements
+           where (finding.Against ?? each.Family.HeldAgainst) == ReferenceKind.Measurements
            group (Finding: finding, Family: each.Family.Id)
                by finding.Quantity ?? new MeasuredQuantity(finding.Target.Source, finding.Target.What) into values
            select new QuantityVerdict(values.Key, [.. values.Select(value => value.Finding)],

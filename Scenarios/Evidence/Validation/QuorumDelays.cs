@@ -14,35 +14,35 @@ internal sealed class QuorumDelays : IPublishedFigures
 
     public string Title => "View time with exponentially distributed link delays";
 
-    public HeldAgainst HeldAgainst => HeldAgainst.Mathematics;
+    public ReferenceKind HeldAgainst => ReferenceKind.Mathematics;
 
     public string Setup =>
         "Equal weights, exponential one-way delays with mean 1 s, no processing time, no publication delay and no "
         + "timeouts; 16 seeds of 1,500 views. The closed form is the (q-1)-th order statistic of n-1 sums of two "
         + "delays (rows VIEW-ERL2).";
 
-    public Func<FamilyResult> Prepare(Workbench bench)
+    public Func<FamilyResult> Prepare(ValidationQueue bench)
     {
         (int Nodes, Func<double[]> Runs)[] cases =
             [.. ((int[])[4, 10, 50, 94]).Select(nodes => (nodes, Runs(bench, nodes)))];
         return () => Compare([.. cases.Select(each => (each.Nodes, each.Runs()))]);
     }
 
-    private static Func<double[]> Runs(Workbench bench, int nodes) => bench.Each(
+    private static Func<double[]> Runs(ValidationQueue bench, int nodes) => bench.Each(
         [.. Enumerable.Range(1, Seeds).Select(seed => Spec(nodes, (ulong)seed))],
         measured => measured[ViewTimes.Mean.Name]!.Value);
 
     private static FamilyResult Compare((int Nodes, double[] Runs)[] cases)
     {
-        List<Finding> findings = [];
+        List<ValidationResult> findings = [];
         foreach ((int nodes, double[] runs) in cases)
         {
             string row = string.Create(CultureInfo.InvariantCulture, $"VIEW-ERL2-{nodes}");
             double expected = ClosedForms.Value(row);
-            findings.Add(Finding.Of(new Target(row, $"mean view time, {nodes} nodes, s", "closed form", expected,
+            findings.Add(ValidationResult.Of(new Target(row, $"mean view time, {nodes} nodes, s", "closed form", expected,
                 0.03 * expected), runs, Why));
             double refined = OwnLeg(nodes);
-            findings.Add(Finding.Of(new Target($"{row}-own-leg", "the same, including the delay to the next leader, s",
+            findings.Add(ValidationResult.Of(new Target($"{row}-own-leg", "the same, including the delay to the next leader, s",
                 "closed form", refined, 0.03 * refined), runs, Rest));
         }
 

@@ -23,7 +23,7 @@ internal sealed class TestnetLatency : IPublishedFigures
 
     public string Title => "Transaction latency on testnet";
 
-    public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
+    public ReferenceKind HeldAgainst => ReferenceKind.Measurements;
 
     public string Setup =>
         "Profile testnet-2026 with gossip, and access nodes that fetch collections once a second, as in 2025: 8 seeds "
@@ -38,7 +38,7 @@ internal sealed class TestnetLatency : IPublishedFigures
         + "slow. **This filter was chosen after seeing the results.** Limits of 10 or 30 % move the calm p10, p50 and "
         + "p90 to execution and to seal by about 0.02 s at most.";
 
-    public Func<FamilyResult> Prepare(Workbench bench)
+    public Func<FamilyResult> Prepare(ValidationQueue bench)
     {
         Func<RunFigures[]> runs = bench.Each(WrittenRuns.Of($$"""
             profile: testnet-2026
@@ -64,7 +64,7 @@ internal sealed class TestnetLatency : IPublishedFigures
     ]);
 
     /// <summary>The time to seal, as status requests and balances show it.</summary>
-    private static IEnumerable<Finding> Seals(ProbeSample sample, RunFigures[] runs, string explanation = "") =>
+    private static IEnumerable<ValidationResult> Seals(ProbeSample sample, RunFigures[] runs, string explanation = "") =>
         sample.Compare(Sealed, runs, explanation).Concat(sample.Compare(Balance, runs, explanation).Select(finding =>
             finding.About(new MeasuredQuantity(sample.Name, Sealed.Name), $"balance {finding.Label}")));
 }

@@ -53,7 +53,7 @@ internal sealed class TransactionLatency : IPublishedFigures
 
     public string Title => "Transaction latency from submission to seal";
 
-    public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
+    public ReferenceKind HeldAgainst => ReferenceKind.Measurements;
 
     public string Setup =>
         "Profile mainnet-2025 with gossip: 409 nodes, 6 seeds of 300 views, 30 of them warm-up. The reference is an "
@@ -67,7 +67,7 @@ internal sealed class TransactionLatency : IPublishedFigures
         + "p99, and the filter of client timeouts, were chosen after seeing the results.** The two `gain` rows use 5 "
         + "transactions per second and the consensus flags of each period, paired by seed.";
 
-    public Func<FamilyResult> Prepare(Workbench bench)
+    public Func<FamilyResult> Prepare(ValidationQueue bench)
     {
         Func<RunFigures[]> now = Runs(bench, 800, "", "5");
         Func<RunFigures[]> before = Runs(bench, 1250, Before, "5");
@@ -80,7 +80,7 @@ internal sealed class TransactionLatency : IPublishedFigures
     private static FamilyResult Compare(
         RunFigures[] before, RunFigures[] now, RunFigures[] fitted, RunFigures[] together, RunFigures[] unapproved)
     {
-        List<Finding> findings =
+        List<ValidationResult> findings =
         [
             .. FittedOnMedian(Answered.Compare(Executed, fitted, LongTail), LoadFit),
             .. Answered.Compare(Sealed, fitted, LateSeals),
@@ -90,16 +90,16 @@ internal sealed class TransactionLatency : IPublishedFigures
             .. All.Compare(Executed, fitted).Concat(All.Compare(Sealed, fitted))
                 .Select(finding => finding.AsUnlike(Timeouts)),
         ];
-        findings.Add(Finding.Of(new Target("tx-finality-gain",
+        findings.Add(ValidationResult.Of(new Target("tx-finality-gain",
             "reduction of time to finality from τ0 1,250 to 800 ms, share; projected 15 to 18 %",
             WorkingGroup, 0.165, 0.015),
             Gain(before, now, PipelineMetrics.TimeToFinality[1])) with
-        { Against = HeldAgainst.Authors });
-        findings.Add(Finding.Of(new Target("tx-consensus-finality-gain",
+        { Against = ReferenceKind.Authors });
+        findings.Add(ValidationResult.Of(new Target("tx-consensus-finality-gain",
             "reduction of block finalization time in the same runs, share", WorkingGroup, 0.36, 0.03),
             Gain(before, now, FinalityTimes.P50),
             "see finality-gain: the default KI of 0.6 oscillates at 800 ms") with
-        { Against = HeldAgainst.Authors });
+        { Against = ReferenceKind.Authors });
         return new FamilyResult(findings,
         [
             ClientTimeouts(), "", .. Answered.ByMonth(fitted, Executed, Sealed), "",
@@ -109,18 +109,18 @@ internal sealed class TransactionLatency : IPublishedFigures
 
     /// <summary>Marks the median as fitted. The other quantiles can then refute the model, but not support it.
     /// </summary>
-    private static IEnumerable<Finding> FittedOnMedian(IEnumerable<Finding> quantiles, string fit) =>
+    private static IEnumerable<ValidationResult> FittedOnMedian(IEnumerable<ValidationResult> quantiles, string fit) =>
         quantiles.Select(finding => finding.Label is "p50" ? finding.AsFit(fit) : finding.NotIndependent(fit));
 
     /// <summary>The time to seal as a quantity of its own, so that it cannot hide the miss of the defaults.</summary>
-    private static IEnumerable<Finding> WithoutApprovals(RunFigures[] runs)
+    private static IEnumerable<ValidationResult> WithoutApprovals(RunFigures[] runs)
     {
         ProbeSample sample = Answered with { Prefix = "no-approvals-" };
         ProbedLatency latency = Sealed with { Name = $"{Sealed.Name} if some nodes require no approvals" };
         return sample.Compare(latency, runs).Select(finding => finding.AsFit(ShareFit));
     }
 
-    private static Finding SealAfterExecution(RunFigures[] runs) => Finding.Of(
+    private static ValidationResult SealAfterExecution(RunFigures[] runs) => ValidationResult.Of(
         new Target("told-sealed-after-executed", "median time to seal minus median time to execution, s", Answered.Name,
             Answered.Measured(Sealed).Quantiles[1] - Answered.Measured(Executed).Quantiles[1], UsualMargin),
         [.. runs.Select(run => run[Sealed.Metrics[1]] - run[Executed.Metrics[1]])],
@@ -179,7 +179,7 @@ internal sealed class TransactionLatency : IPublishedFigures
         [.. ValuesOf(before, metric).Zip(ValuesOf(after, metric), (slow, fast) => 1 - fast / slow)];
 
     private static Func<RunFigures[]> Runs(
-        Workbench bench, int tau, string parameters, string load, string? variant = null) =>
+        ValidationQueue bench, int tau, string parameters, string load, string? variant = null) =>
         bench.Each(WrittenRuns.Of($$"""
             profile: mainnet-2025
             pipeline: { workload: { rate: {{load}} } }

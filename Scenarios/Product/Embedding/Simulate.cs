@@ -23,7 +23,7 @@ public static class Simulate
         [
             .. Plan.Of(file).Select(run => run.Scenario).Where(scenario => scenario.World is null).Distinct()
                 .Select(scenario => (scenario.Tune is null
-                    ? Evaluation.Evaluate(OnRecord.Simulate(file, scenario, new MemoryRuns(), cancel))
+                    ? Evaluator.Evaluate(ScenarioRuns.Simulate(file, scenario, new MemoryRuns(), cancel))
                     : SearchEvaluation.InMemory(file, scenario, cancel)).WithAnswer()),
         ]);
     }

@@ -9,7 +9,7 @@ namespace FlowSim.Scenarios.Running;
 /// <summary>Applies a scenario's expectations and limits to all its cached runs.</summary>
 /// <remarks>These are the runs of what the command selected, and of the conditions that it simulates with that.
 /// </remarks>
-internal sealed class BoundEvaluation(OnRecord records)
+internal sealed class BoundEvaluation(ScenarioRuns records)
 {
     /// <summary>Every bound in each set and condition that has runs, the expectations first.</summary>
     public IReadOnlyList<BoundResult> All => [.. Shown, .. InOrder(Limits)];
@@ -41,7 +41,7 @@ internal sealed class BoundEvaluation(OnRecord records)
     /// <summary>Judges a scenario's expectations in some of its runs.</summary>
     /// <param name="paired">The runs that an expectation with <c>than</c> pairs; null for the same.</param>
     public static IEnumerable<BoundResult> Expectations(
-        Scenario scenario, RunsThere there, Func<string, RunsThere>? paired = null) =>
+        Scenario scenario, VariantRuns there, Func<string, VariantRuns>? paired = null) =>
         from entry in scenario.Expectations.Index()
         let bound = entry.Item.AsSetLimit
         from set in SetsJudgedBy(bound, there)
@@ -64,17 +64,17 @@ internal sealed class BoundEvaluation(OnRecord records)
         static (int, string, string) KeyOf(BoundResult bound) => (bound.Entry, bound.Set, bound.Condition);
     }
 
-    private static IEnumerable<string> SetsJudgedBy(SetLimit bound, RunsThere there) => there.Runs
+    private static IEnumerable<string> SetsJudgedBy(SetLimit bound, VariantRuns there) => there.Runs
         .Select(run => run.Key).Concat(there.Violations).Select(run => run.Set).Distinct()
         .Where(set => bound.Judges(set, there.Condition));
 
-    private BoundResult[] InOrder(Func<OnRecord, IEnumerable<BoundResult>> judge) =>
+    private BoundResult[] InOrder(Func<ScenarioRuns, IEnumerable<BoundResult>> judge) =>
     [
         .. records.In(records.Scenario.Conditions).Prepend(records).SelectMany(judge, WithRequirement)
             .OrderBy(bound => bound.Entry),
     ];
 
-    private static BoundResult WithRequirement(OnRecord there, BoundResult bound)
+    private static BoundResult WithRequirement(ScenarioRuns there, BoundResult bound)
     {
         if (bound.Cause is not UnknownCause.NotMeasured) return bound;
         Requirement? lacking = there.Completed.Where(one => one.Run.Set.Name == bound.Set)
@@ -82,13 +82,13 @@ internal sealed class BoundEvaluation(OnRecord records)
         return bound with { Requires = lacking?.Text };
     }
 
-    private IEnumerable<BoundResult> Expectations(OnRecord there) =>
+    private IEnumerable<BoundResult> Expectations(ScenarioRuns there) =>
         Expectations(there.Scenario, there.AsRuns(there.Measured), than => there.WithReference(than).Paired);
 
-    private IEnumerable<BoundResult> Limits(OnRecord there)
+    private IEnumerable<BoundResult> Limits(ScenarioRuns there)
     {
         if (records.Scenario.Limits.Count == 0) return [];
-        RunsThere runs = there.Paired;
+        VariantRuns runs = there.Paired;
         return from entry in records.WrittenLimits.Index()
                from set in SetsJudgedBy(entry.Item, runs)
                let check = BoundJudge.OfLimits.Judge(entry.Item, set, runs)

@@ -21,7 +21,7 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
     private static readonly Ordering OldBackup = new(
         Role.Execution, OrderingEvent.Restore, UpgradePeriod.AfterActivation, true, UpgradePeriod.BeforeActivation);
 
-    public static LimitationsResult Of(OnRecord on, GridStudy grid) => new(
+    public static LimitationsResult Of(ScenarioRuns on, GridStudy grid) => new(
         [.. grid.Strategies.Zip(on.Scenario.OrderingArms,
             (name, arm) => new LimitationsEvaluation(grid, name).Of(arm))],
         on.Scenario.StudyAssumptions)
@@ -100,7 +100,7 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
         Outage.Union(run.Upgrade!.Layers.Single(layer => layer.Name is "execution").Standstills),
         run.Upgrade.End).Value;
 
-    private static ShownBy Shown(Measurement run, string? node = null) => new(run.Key.Set, run.Key.Seed, node);
+    private static RunExample Shown(Measurement run, string? node = null) => new(run.Key.Set, run.Key.Seed, node);
 
     private IReadOnlyList<Measurement> RunsOf(string one) => grid.Cell(name,
         grid.Cases.First(other => other.Name == one), grid.Sensitivities[0]).Measured;

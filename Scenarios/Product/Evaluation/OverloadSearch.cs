@@ -15,7 +15,7 @@ internal static class OverloadSearch
     /// Reports sets whose sealing lag still grows after a rollout. In maps, grids and upgrade studies, also reports
     /// other sets with an overloaded pipeline stage.
     /// </summary>
-    public static IEnumerable<ResultProblem> Of(OnRecord records, IReadOnlyList<DivergenceArm> arms)
+    public static IEnumerable<ResultProblem> Of(ScenarioRuns records, IReadOnlyList<DivergenceArm> arms)
     {
         ResultProblem[] trends =
         [
@@ -37,7 +37,7 @@ internal static class OverloadSearch
             .Where(stage => !trends.Any(trend => trend.Set == stage.Set)));
     }
 
-    private static IEnumerable<ResultProblem> OfStages(OnRecord records) =>
+    private static IEnumerable<ResultProblem> OfStages(ScenarioRuns records) =>
         from cell in records.Measured.Where(run => run.ForkedSince is null)
             .GroupBy(run => run.Key.Set)
         from stage in StageLoads.All

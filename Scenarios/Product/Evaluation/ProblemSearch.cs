@@ -16,7 +16,7 @@ namespace FlowSim.Scenarios.Running;
 internal static class ProblemSearch
 {
     /// <summary>The problems in the base case and all model variants, most severe kind first.</summary>
-    public static IReadOnlyList<ResultProblem> Of(OnRecord records, BoundEvaluation? bounds = null) =>
+    public static IReadOnlyList<ResultProblem> Of(ScenarioRuns records, BoundEvaluation? bounds = null) =>
     [
         .. records.Others.Prepend(records).SelectMany(there => In(there, records.Divergence).Select(problem =>
                 ReferenceEquals(there, records) ? problem : problem with { Condition = there.Scenario.World }))
@@ -81,7 +81,7 @@ internal static class ProblemSearch
         select Timed(kind.Key, [.. kind.Select(halt => halt.Since)], set.Count()) with { Set = set.Key };
 
     /// <summary>Runs that exhausted their epochs or ended before a scheduled fault.</summary>
-    public static IEnumerable<ResultProblem> OfEarlyEnds(OnRecord records)
+    public static IEnumerable<ResultProblem> OfEarlyEnds(ScenarioRuns records)
     {
         IEnumerable<ResultProblem> found = Where(ProblemKind.EpochsUsedUp, _ => true, CutShort.UsedUp);
         // A map repeats one fault in several cells, so deduplicate by its position in the file.
@@ -115,7 +115,7 @@ internal static class ProblemSearch
             };
     }
 
-    private static IEnumerable<ResultProblem> In(OnRecord records, DivergenceResult? divergence)
+    private static IEnumerable<ResultProblem> In(ScenarioRuns records, DivergenceResult? divergence)
     {
         ILookup<string?, RunKey> violated = records.Failures.Where(done => done.Failure!.IsResult)
             .Select(done => done.Run.Key).ToLookup(run => GroupOf(records.Scenario, run.Set));
@@ -143,7 +143,7 @@ internal static class ProblemSearch
 
     /// <summary>Oversized messages and split gossip meshes. These explain a result but do not affect the exit code.
     /// </summary>
-    private static IEnumerable<ResultProblem> OfGossip(OnRecord records)
+    private static IEnumerable<ResultProblem> OfGossip(ScenarioRuns records)
     {
         Scenario scenario = records.Scenario;
         return
@@ -171,7 +171,7 @@ internal static class ProblemSearch
     /// <summary>
     /// Finds diverged execution in runs without an upgrade. Runs with an upgrade report divergence rates instead.
     /// </summary>
-    private static IEnumerable<ResultProblem> OfDivergence(OnRecord records) =>
+    private static IEnumerable<ResultProblem> OfDivergence(ScenarioRuns records) =>
         from set in records.Completed.Where(run => run.Run.Spec.Upgrade is null).Select(run => run.Record.Measurement)
             .GroupBy(run => GroupOf(records.Scenario, run.Key.Set))
         let diverged = set.Where(run =>
@@ -184,7 +184,7 @@ internal static class ProblemSearch
             Affected = [.. diverged.Select(run => run.Key)],
         };
 
-    private static IEnumerable<ResultProblem> OfArm(OnRecord records, DivergenceArm arm) =>
+    private static IEnumerable<ResultProblem> OfArm(ScenarioRuns records, DivergenceArm arm) =>
         from halts in arm.Halts.GroupBy(halt => KindOf(halt.Kind))
         let failing = records.Measured.Where(run => run.Key.Set == arm.Set
             && halts.Any(halt => halt.Seed == run.Key.Seed) && BrokenChains.FailByHalt(records.Scenario, [run]))
@@ -209,7 +209,7 @@ internal static class ProblemSearch
         _ => throw new ArgumentOutOfRangeException(nameof(kind)),
     };
 
-    private static IEnumerable<ResultProblem> OfFailures(OnRecord records) =>
+    private static IEnumerable<ResultProblem> OfFailures(ScenarioRuns records) =>
         from failed in records.Failures.Where(done => !done.Failure!.IsResult).GroupBy(done => done.Failure!.IsLost)
         select new ResultProblem(failed.Key ? ProblemKind.RunLost : ProblemKind.InternalError,
             failed.Count(), records.Planned)
@@ -254,7 +254,7 @@ internal static class ProblemSearch
     /// </summary>
     public static string? GroupOf(Scenario scenario, string set) => scenario is { Map: null, Grid: null } ? set : null;
 
-    private static bool IsAsked(OnRecord records, RunKey run) => records.Asked?.Contains(run) ?? true;
+    private static bool IsAsked(ScenarioRuns records, RunKey run) => records.Asked?.Contains(run) ?? true;
 
     private static ResultStatus StatusOf(bool fails) => fails ? ResultStatus.CheckFailed : ResultStatus.Ok;
 }

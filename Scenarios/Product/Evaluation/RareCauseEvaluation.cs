@@ -15,10 +15,10 @@ internal static class RareCauseEvaluation
     /// <summary>
     /// Adds each stratum's risks and problems to the result, if the scenario has a <c>rare-cause</c>.
     /// </summary>
-    public static ScenarioResult Over(OnRecord on, ScenarioResult frame)
+    public static ScenarioResult Over(ScenarioRuns on, ScenarioResult frame)
     {
         if (on.Scenario.Strata is not { Cause: var cause } strata) return frame;
-        (Stratum? Stratum, NodeRange? Lost, OnRecord Runs)[] parts =
+        (Stratum? Stratum, NodeRange? Lost, ScenarioRuns Runs)[] parts =
         [
             .. strata.All.Select(one => (one.Stratum, one.LostNodes, on.SelectSeeds(seed =>
                 strata.Of(seed) == one.Stratum && strata.LostNodes.GetValueOrDefault(seed) == one.LostNodes))),

@@ -18,7 +18,7 @@ internal static class RuleEvaluation
     /// <summary>The extra metrics that a comparison of consensus rules always shows.</summary>
     /// <remarks>Finality latency ends when the first node finalizes. That favours <c>finalize-on-qc</c> if only the
     /// next leader has the QC, so the latency over all nodes is shown too.</remarks>
-    public static string[] Price(OnRecord records) => !Compares(records.Scenario) || records.IsStudy ? [] :
+    public static string[] Price(ScenarioRuns records) => !Compares(records.Scenario) || records.IsStudy ? [] :
     [
         PipelineMetrics.MessagesPerBlock.Name,
         .. records.Scenario.Sets.Any(set => set.Parameters.Rules is { ChoosesLeaders: true })
@@ -35,7 +35,7 @@ internal static class RuleEvaluation
     ];
 
     /// <summary>The sets whose consensus or verification rules differ from flow-go's.</summary>
-    public static string[] Sets(OnRecord records) =>
+    public static string[] Sets(ScenarioRuns records) =>
     [
         .. records.Completed.Select(one => one.Run).DistinctBy(run => run.Set.Name)
             .Where(run => run.Spec.AllRules.Any(rules => rules != ConsensusRules.FlowGo)
@@ -46,7 +46,7 @@ internal static class RuleEvaluation
     /// <summary>The sets whose software images differ in their consensus rules; null for none.</summary>
     /// <remarks>Seeds screened for a rare cause are not a random sample, so their runs are excluded. A spork changes
     /// all nodes at once, so it is not a rollout.</remarks>
-    public static RuleRollout[]? Rollouts(OnRecord records)
+    public static RuleRollout[]? Rollouts(ScenarioRuns records)
     {
         RuleRollout[] all =
         [

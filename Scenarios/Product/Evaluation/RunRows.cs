@@ -20,7 +20,7 @@ internal static class RunRows
 
     /// <summary>The rows of a scenario and its conditions and model variants.</summary>
     /// <param name="factors">The levels of each set.</param>
-    public static RunRow[] Of(OnRecord on, RareCauseResult? rare, Func<string, IReadOnlyList<FactorLevel>> factors)
+    public static RunRow[] Of(ScenarioRuns on, RareCauseResult? rare, Func<string, IReadOnlyList<FactorLevel>> factors)
     {
         // A run's counts are those of the result that is printed, which covers its conditions too.
         ILookup<RunKey, CountedRun> counted = on.Others.Prepend(on).Select(there => there.Divergence)
@@ -89,7 +89,7 @@ internal static class RunRows
     private static double? ChanceOf(Chances chances, string condition)
     {
         if (chances.All.Count == 0) return null;
-        if (condition is JudgedThere.Calm) return chances.Rest / 1e6;
+        if (condition is VariantComparison.Calm) return chances.Rest / 1e6;
         return chances.All.Where(one => one.Condition == condition).Max(one => (double?)(one.Share / 1e6));
     }
 }

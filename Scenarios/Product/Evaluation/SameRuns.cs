@@ -81,10 +81,10 @@ internal sealed class SameRuns
     {
         if (runs[0].Run.Set.Faults.Count != other.runs[0].Run.Set.Faults.Count) return false;
         if (TroublesOf(runs[0].Run) != TroublesOf(other.runs[0].Run)) return false;
-        if (IdleDifference.IsBetween(runs[0].Run, other.runs[0].Run)) return true;
+        if (IneffectiveDifference.IsBetween(runs[0].Run, other.runs[0].Run)) return true;
         if (Set == other.Set || Scenario.Map is not null) return false;
         // A set may also repeat a value that the other inherits.
-        IReadOnlyList<IdleKey> idle = Scenario.IdleKeys?.Value ?? [];
+        IReadOnlyList<IneffectiveKey> idle = Scenario.IdleKeys?.Value ?? [];
         return KeysVersus(other) is [_, ..] keys && keys.All(path => idle.Any(key => key.Covers(path)));
     }
 

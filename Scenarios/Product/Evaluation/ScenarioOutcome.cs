@@ -29,12 +29,12 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, IReadOnlyList<Meas
     public ReportingCommands Command { get; init; } = ReportingCommands.Run;
 
     /// <summary>The outcome's runs with their plan; null for runs of another build.</summary>
-    public OnRecord? On { get; init; }
+    public ScenarioRuns? On { get; init; }
 
     /// <summary>The rows of all-runs.csv; null if <see cref="On"/> or <see cref="Runs"/> has all of them.</summary>
     public IReadOnlyList<RunRow>? Rows { get; init; }
 
-    public JudgedStudy? Judged { get; init; }
+    public StudyComparison? Judged { get; init; }
 
     public MapStudy? Map { get; init; }
 

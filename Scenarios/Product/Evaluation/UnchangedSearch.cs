@@ -19,7 +19,7 @@ internal sealed class UnchangedSearch
 
     private readonly Dictionary<string, FactorLevel[]> levels;
 
-    private UnchangedSearch(OnRecord on)
+    private UnchangedSearch(ScenarioRuns on)
     {
         scenario = on.Scenario;
         sets = [.. on.Completed.Select(one => one.Run.Set.Name).Distinct()];
@@ -34,7 +34,7 @@ internal sealed class UnchangedSearch
             .ToDictionary();
     }
 
-    public static UnchangedRuns Of(OnRecord on)
+    public static UnchangedRuns Of(ScenarioRuns on)
     {
         // The cells of 'orderings' are generated, and many of them coincide.
         if (on.Completed.Count == 0 || on.Scenario.OrderingArms.Count > 0) return UnchangedRuns.None;

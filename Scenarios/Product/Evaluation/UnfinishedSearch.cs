@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Running;
 /// <summary>Finds what a scenario's runs ended too early to observe: returning nodes, and late actions. None of these
 /// problems affects the exit code.</summary>
 /// <param name="divergence">The divergence result that covers the runs; null for none.</param>
-internal sealed class UnfinishedSearch(OnRecord records, DivergenceResult? divergence)
+internal sealed class UnfinishedSearch(ScenarioRuns records, DivergenceResult? divergence)
 {
     /// <summary>The draw that gives a distribution's 99th percentile.</summary>
     private const ulong Slow = ulong.MaxValue / 100 * 99;

@@ -10,12 +10,12 @@ namespace FlowSim.Scenarios.Running;
 /// I/O.</summary>
 internal static class VariantEvaluation
 {
-    public static ScenarioOutcome Sensitivity(OnRecord on, ModelVariants varied)
+    public static ScenarioOutcome Sensitivity(ScenarioRuns on, ModelVariants varied)
     {
         SensitivityStudy study = varied.StudyOf(on);
         IReadOnlyList<VariedAnswer> listed = varied.Listed(study).Answers;
         ScenarioOutcome assumed = Assumed(on, listed);
-        IEnumerable<JudgedThere> variants = on.Robustness.Worlds.Skip(1);
+        IEnumerable<VariantComparison> variants = on.Robustness.Worlds.Skip(1);
         SensitivityResult effects = SensitivityResult.Of(study) with
         {
             Decisions = assumed.Result.Decision is null ? [] :
@@ -47,7 +47,7 @@ internal static class VariantEvaluation
         };
     }
 
-    public static ScenarioOutcome Robustness(OnRecord on, ModelVariants varied)
+    public static ScenarioOutcome Robustness(ScenarioRuns on, ModelVariants varied)
     {
         RobustnessStudy study = on.Robustness;
         ScenarioOutcome assumed = Assumed(on, []);
@@ -87,15 +87,15 @@ internal static class VariantEvaluation
     /// <summary>
     /// The outcome with no assumption varied, but with the problems and run counts of all model variants.
     /// </summary>
-    private static ScenarioOutcome Assumed(OnRecord on, IReadOnlyList<VariedAnswer> challenged)
+    private static ScenarioOutcome Assumed(ScenarioRuns on, IReadOnlyList<VariedAnswer> challenged)
     {
-        JudgedStudy judged = on.Judged;
+        StudyComparison judged = on.Judged;
         ScenarioOutcome outcome =
-            Evaluation.EvaluateSets(on, (judged with { Challenged = challenged }).WithDefaultMetric());
+            Evaluator.EvaluateSets(on, (judged with { Challenged = challenged }).WithDefaultMetric());
         return outcome with
         {
             Judged = judged,
-            Result = Evaluation.Tolerating(outcome.Result, ProblemKind.ExpectationMissed) with
+            Result = Evaluator.Tolerating(outcome.Result, ProblemKind.ExpectationMissed) with
             {
                 HasDefaultMetric = judged.Decisive == 0,
                 Challenges = [],

@@ -17,7 +17,7 @@ internal static class BaselineMigration
     public static Baseline Migrate(string format, Baseline stored)
     {
         if (format is not (First or UpTo0120)) return stored;
-        IEnumerable<RunLine> runs =
+        IEnumerable<BaselineRun> runs =
             from set in stored.Runs.GroupBy(run => run.Key with { Seed = 0 })
             let release = InferRelease([.. set], stored.Metrics)
             let plan = set.First().Plan.Select(StoredPlanText.Current).ToArray()
@@ -28,16 +28,16 @@ internal static class BaselineMigration
 
     /// <summary>What stands for a halt in a baseline of a release before 0.7.0: only a halt of finalization censors the
     /// counts of timeouts and restarts, and only an open stall censors the sealing downtime.</summary>
-    public static bool? InferHalt(RunLine run)
+    public static bool? InferHalt(BaselineRun run)
     {
-        Bounded[] telling = [.. ((string[])[ViewTimes.LocalTimeouts.Name, DivergenceMetrics.Restarts.Name,
+        CensoredValue[] telling = [.. ((string[])[ViewTimes.LocalTimeouts.Name, DivergenceMetrics.Restarts.Name,
             DivergenceMetrics.SealingLost.Name]).Where(run.Figures.ContainsKey).Select(name => run.Figures[name])];
-        return telling is [] ? null : telling.Any(value => value.Bound != Bound.None);
+        return telling is [] ? null : telling.Any(value => value.Bound != CensoringKind.None);
     }
 
     /// <summary>The last release that can have accepted a set, among those that redefined a metric.</summary>
     /// <param name="known">The metrics that the release had.</param>
-    private static Version InferRelease(RunLine[] set, IReadOnlyList<string> known)
+    private static Version InferRelease(BaselineRun[] set, IReadOnlyList<string> known)
     {
         if (set.Any(run => run.EndsHalted is not null))
             return new Version(known.Contains(RunPeriods.RecoveryLength) ? "0.12.0" : "0.8.0");

@@ -36,7 +36,7 @@ internal static class FirstRecord
 
         static MetricValue Censor(MetricValue value) =>
             MetricCatalogue.All.FirstOrDefault(metric => metric.Name == value.Name) is { } metric
-            && (metric.Unfinished != Unfinished.UpToTheEnd || metric == FinalizedChain.LongestGap)
+            && (metric.Unfinished != CensoringPolicy.UpToTheEnd || metric == FinalizedChain.LongestGap)
                 ? value with { Bound = metric.Criterion.OrWorse }
                 : value;
     }

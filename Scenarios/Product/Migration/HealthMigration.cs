@@ -139,7 +139,7 @@ internal static class HealthMigration
     private static IEnumerable<Stall> FindLongestStalls(Measurement run)
     {
         if (run.Find(CollectionWatch.Longest.Name) is { } uncollected)
-            yield return Lasting(StalledStage.Collection, uncollected.Value, uncollected.Bound is not Bound.None);
+            yield return Lasting(StalledStage.Collection, uncollected.Value, uncollected.Bound is not CensoringKind.None);
         // These records do not say which stall operators had to repair, and that one is a halt.
         if (RecoveryMetrics.HasRecovered(run)) yield break;
         (double finalization, double sealing) = (run.Outages, run.Disruptions) switch
@@ -150,7 +150,7 @@ internal static class HealthMigration
         };
         yield return Lasting(StalledStage.Finalization, finalization, isOpen: false);
         yield return Lasting(StalledStage.Sealing, sealing, isOpen: false);
-        if (run.Halted is null && run.Find(FinalizedChain.LongestGap.Name) is { Bound: Bound.AtLeast } gap
+        if (run.Halted is null && run.Find(FinalizedChain.LongestGap.Name) is { Bound: CensoringKind.AtLeast } gap
             && gap.Value > finalization + 1) yield return Lasting(StalledStage.Finalization, gap.Value, isOpen: true);
 
         static Stall Lasting(StalledStage of, double seconds, bool isOpen) =>
@@ -165,7 +165,7 @@ internal static class HealthMigration
     private static (double, double) Before040(Measurement run)
     {
         if (run.Upgrade is null)
-            return (run.Find(FinalizedChain.LongestGap.Name) is { Bound: Bound.None } gap ? gap.Value : 0, 0);
+            return (run.Find(FinalizedChain.LongestGap.Name) is { Bound: CensoringKind.None } gap ? gap.Value : 0, 0);
         (double finalization, double sealing) = (Longest("finality"), Longest("sealing"));
         double minute = EndedOutages.Shortest.TotalSeconds;
         return (finalization, sealing - (finalization < minute ? 0 : finalization) < minute ? 0 : sealing);

@@ -10,7 +10,7 @@ internal static class ProfileMigration
     public static Profile Migrate(Profile profile, bool isOwn, bool isForStudy)
     {
         if (!OldPlanning.BroadcastsDirectly) return profile;
-        string[] path = [WorldFormat.Network.Key, NetworkFormat.Broadcast.Key];
+        string[] path = [ModelFormat.Network.Key, NetworkFormat.Broadcast.Key];
         bool namedMode = isOwn ? KeyPath.Values(profile.World, string.Join('.', path)).Any()
             : profile.Name is "mainnet-2026";
         if (namedMode) return profile;
@@ -35,7 +35,7 @@ internal static class ProfileMigration
             _ => assumption,
         };
 
-        OtherWorld WithGossip(OtherWorld variant, string name) => new(new YamlScalar(variant.Name.At, name, false),
+        ModelVariant WithGossip(ModelVariant variant, string name) => new(new YamlScalar(variant.Name.At, name, false),
             variant.World.Put(Yaml.At(variant.World.At, "gossip"), path), [], []);
     }
 }

@@ -17,7 +17,7 @@ internal static class RedefinedMetrics
         DivergenceMetrics.ExecutionNormalAfter, WindowMetrics.Downtime,
     ];
 
-    public static bool Has(string metric, RunLine before, RunLine now)
+    public static bool Has(string metric, BaselineRun before, BaselineRun now)
     {
         if (!IsBefore(13)) return false;
         if (WasUnobservedZero(metric, before, now) || WasFalselyOffSchedule(metric, before, now)) return true;
@@ -50,14 +50,14 @@ internal static class RedefinedMetrics
 
         bool IsBefore(int minor) => before.Release < new Version(0, minor, 0);
 
-        static double ValueOf(RunLine run, string name) => run.Figures.GetValueOrDefault(name).Value;
+        static double ValueOf(BaselineRun run, string name) => run.Figures.GetValueOrDefault(name).Value;
 
         bool IsAmong(MetricDefinition[] metrics) => metrics.Any(one => one.Name == metric);
     }
 
     /// <summary>Before 0.13.0, a compressed run had exact values of what compression biases, and unsealed transactions
     /// were one of its symptoms.</summary>
-    private static bool WasBiased(string metric, RunLine before, RunLine now)
+    private static bool WasBiased(string metric, BaselineRun before, BaselineRun now)
     {
         if (now.Planned is not { Scenario.Compression: { } compression } planned) return false;
         BiasedMetrics biased = CompressionBias.Find(compression, planned.Spec.Upgrade?.Operators);
@@ -70,7 +70,7 @@ internal static class RedefinedMetrics
 
     /// <summary>Before 0.13.0, <c>tx-lost</c> left out refusals, late transactions were a symptom only as a share of
     /// the whole run, and failed scripts were none.</summary>
-    private static bool WasOfWholeRun(string metric, RunLine before, RunLine now)
+    private static bool WasOfWholeRun(string metric, BaselineRun before, BaselineRun now)
     {
         if (before.Digest != now.Digest) return false;
         if (metric == LossMetrics.Lost.Name) return IsAboveZero(PipelineMetrics.Refused);
@@ -94,22 +94,22 @@ internal static class RedefinedMetrics
     }
 
     /// <summary>Before 0.10.0, a temporary delay was a symptom, and a profile without a schedule had a drift.</summary>
-    private static bool WasFalselyOffSchedule(string metric, RunLine before, RunLine now)
+    private static bool WasFalselyOffSchedule(string metric, BaselineRun before, BaselineRun now)
     {
         bool hasNoSchedule = now.Planned is { HasSchedule: false };
         if (ScheduleDrift.Has(metric)) return hasNoSchedule;
         if (metric != HealthObserver.Symptoms.Name || before.Digest != now.Digest) return false;
-        if (!before.Figures.TryGetValue(metric, out Bounded was) || !now.Figures.TryGetValue(metric, out Bounded value))
+        if (!before.Figures.TryGetValue(metric, out CensoredValue was) || !now.Figures.TryGetValue(metric, out CensoredValue value))
             return false;
         bool hadDrift = before.Figures.GetValueOrDefault(ScheduleDrift.Drift.Name).Value != 0;
         return was.Value - value.Value is 1 && (hasNoSchedule || !hadDrift);
     }
 
     /// <summary>Whether the baseline has a 0, as before 0.9.0, for what is now unmeasured or censored.</summary>
-    private static bool WasUnobservedZero(string metric, RunLine before, RunLine now)
+    private static bool WasUnobservedZero(string metric, BaselineRun before, BaselineRun now)
     {
         if (!UnobservedZeros.Concern(metric)) return false;
-        if (!before.Figures.TryGetValue(metric, out Bounded was) || was.Value != 0) return false;
-        return !now.Figures.TryGetValue(metric, out Bounded value) || value is { Value: 0, Bound: not Bound.None };
+        if (!before.Figures.TryGetValue(metric, out CensoredValue was) || was.Value != 0) return false;
+        return !now.Figures.TryGetValue(metric, out CensoredValue value) || value is { Value: 0, Bound: not CensoringKind.None };
     }
 }

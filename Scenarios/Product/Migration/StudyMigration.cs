@@ -7,7 +7,7 @@ internal static class StudyMigration
 {
     /// <summary>The layers of <c>pipeline</c> below the scenario's own; null for a study of this release.</summary>
     /// <param name="ofOwnProfile">The <c>pipeline</c> of a user's profile; null for a built-in one.</param>
-    public static YamlNode?[]? Pipeline(Place at, long clusters, YamlNode? ofOwnProfile)
+    public static YamlNode?[]? Pipeline(SourcePosition at, long clusters, YamlNode? ofOwnProfile)
     {
         if (!OldPlanning.OverridesPipeline) return null;
         YamlMapping usual = Yaml.Mapping(("clusters", clusters), ("workload", Yaml.Mapping(("rate", 0.5))),

@@ -38,7 +38,7 @@ internal static class CommandHint
         $"{Program} {verb} {Arguments(options with { Selection = new Selection(run.Scenario, run.Set, run.Seed) })}";
 
     /// <summary>The lines that say how to explain each warning about runs or, without any, an example run.</summary>
-    public static string Stories(RunOptions options, IEnumerable<Diagnostic> warnings, RunKey? example) =>
+    public static string Stories(RunOptions options, IEnumerable<FindingGroup> warnings, RunKey? example) =>
         string.Concat(AffectedRuns.Hints(warnings, run => OnRun("explain", options, run)).Select(line => $"{line}\n")
             .DefaultIfEmpty(example is { } any ? $"Story of a run: {OnRun("explain", options, any)}\n" : ""));
 

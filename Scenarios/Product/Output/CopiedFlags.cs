@@ -58,7 +58,7 @@ internal static class CopiedFlags
     /// duration by its views, so the views change, and the epoch and its phases keep their durations.</summary>
     private static IEnumerable<string> OfEpoch(Scenario scenario, SimDuration viewTime)
     {
-        EpochPlan? real = scenario.OfProfile.Find(WorldFormat.Epoch.Key) is { } own && EpochFormat.Section.Takes(own)
+        EpochPlan? real = scenario.OfProfile.Find(ModelFormat.Epoch.Key) is { } own && EpochFormat.Section.Takes(own)
             ? EpochFormat.Section.Read(own)
             : null;
         SimDuration before = scenario.Sets[0].Epoch.TargetView;
@@ -80,7 +80,7 @@ internal static class CopiedFlags
             + Invariant($"stakingLen={staking}, epochLen={views}");
 
         long? Phase(string key) =>
-            (scenario.OfProfile.Find(WorldFormat.Protocol.Key) as YamlMapping)?.Find(key) is { } phase
+            (scenario.OfProfile.Find(ModelFormat.Protocol.Key) as YamlMapping)?.Find(key) is { } phase
                 ? (long)((Int128)Scalars.Whole(1, long.MaxValue).Read(phase) * views / real.Views)
                 : null;
     }

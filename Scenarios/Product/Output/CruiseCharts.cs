@@ -7,13 +7,13 @@ using FlowSim.Specs;
 namespace FlowSim.Scenarios.Running;
 
 /// <summary>Chooses the runs that the charts of a cruise-control comparison show.</summary>
-internal sealed class CruiseCharts(OnRecord on, IReadOnlyList<string> sets)
+internal sealed class CruiseCharts(ScenarioRuns on, IReadOnlyList<string> sets)
 {
     /// <summary>Limits the runs per condition whose views are read again.</summary>
     private const int MostRuns = 100;
 
     /// <summary>The base case and the conditions; first those with a fault to recover from.</summary>
-    private IEnumerable<OnRecord> Conditions => on.In(on.Scenario.Conditions).Prepend(on)
+    private IEnumerable<ScenarioRuns> Conditions => on.In(on.Scenario.Conditions).Prepend(on)
         .OrderByDescending(there => there.Measured.Any(run => run[Recovery.Time.Name] is not null));
 
     /// <summary>The runs of the condition that shows a recovery; null for the base case.</summary>
@@ -24,7 +24,7 @@ internal sealed class CruiseCharts(OnRecord on, IReadOnlyList<string> sets)
         .Select(there => OverlaidCondition.Of(MetricFormatter.Heading(there.Scenario.Condition), WithViews(there)))
         .OfType<OverlaidCondition>().ToArray() is [_, ..] all ? new Overlay(all, subject) : null;
 
-    private (Measurement Run, RunSpec? Spec)[] WithViews(OnRecord there)
+    private (Measurement Run, RunSpec? Spec)[] WithViews(ScenarioRuns there)
     {
         HashSet<ulong> seeds = [.. there.Measured.OrderByDescending(run => on.Asked?.Contains(run.Key))
             .Select(run => run.Key.Seed).Distinct().Take(Math.Max(1, MostRuns / sets.Count))];

@@ -17,7 +17,7 @@ internal sealed class PlayedRuns
     /// <summary>Runs in which nothing went wrong are played for this many seeds.</summary>
     private const int HealthySeeds = 2;
 
-    private readonly Dictionary<RunKey, (OnRecord On, PlannedRun Plan, Measurement Run)> all = [];
+    private readonly Dictionary<RunKey, (ScenarioRuns On, PlannedRun Plan, Measurement Run)> all = [];
     private readonly IReadOnlyList<Measurement> own;
     private readonly ScenarioResult result;
 
@@ -26,8 +26,8 @@ internal sealed class PlayedRuns
 
     public PlayedRuns(ScenarioOutcome outcome)
     {
-        (OnRecord on, IReadOnlyList<Measurement> runs, result) = (outcome.On!, outcome.Runs, outcome.Result);
-        foreach (OnRecord there in on.Others.Prepend(on))
+        (ScenarioRuns on, IReadOnlyList<Measurement> runs, result) = (outcome.On!, outcome.Runs, outcome.Result);
+        foreach (ScenarioRuns there in on.Others.Prepend(on))
         {
             foreach (var (plan, record) in there.Completed) all[plan.Key] = (there, plan, record.Measurement);
         }
@@ -43,7 +43,7 @@ internal sealed class PlayedRuns
 
     /// <summary>The Replay tab's runs: the first one, those that Problems opens, each set's worst, and others while
     /// there is room. Each comes with another set's run of the same seed. Null if none has events.</summary>
-    public Software? Panel(RunKey[] counted, IReadOnlyList<string> by,
+    public ReplayChart? Panel(RunKey[] counted, IReadOnlyList<string> by,
         Func<string, IReadOnlyList<string>> valuesOf)
     {
         if (ranked.Length == 0) return null;
@@ -57,10 +57,10 @@ internal sealed class PlayedRuns
         Add([.. counted, .. worst, .. Beside([.. counted, .. worst], 2)], MostBytes);
         Add(InAllSets([keys[0], .. ranked.Where(run => Symptoms.Label(run) is not null).Select(run => run.Key),
             .. keys.Where(key => seeds.Contains(key.Seed))]), MostBytesOfOthers);
-        foreach (Measurement run in Software.WithTimeline(own).Where(run => !shown.ContainsKey(run.Key)))
+        foreach (Measurement run in ReplayChart.WithTimeline(own).Where(run => !shown.ContainsKey(run.Key)))
             shown.Add(run.Key, Play(run.Key, hasTimeline: false));
         if (WithEvents(shown.Values) is not [_, ..] kept) return null;
-        return Software.Of(kept, sets, by, valuesOf, baseCase: keys[0].Scenario) with
+        return ReplayChart.Of(kept, sets, by, valuesOf, baseCase: keys[0].Scenario) with
         {
             IsStored = shown[keys[0]].Course is not null,
         };
@@ -96,7 +96,7 @@ internal sealed class PlayedRuns
 
     private PlayedRun Play(RunKey key, bool hasTimeline = true)
     {
-        (OnRecord on, PlannedRun plan, Measurement run) = all[key];
+        (ScenarioRuns on, PlannedRun plan, Measurement run) = all[key];
         if (hasTimeline) run = run with { Course = run.Course ?? on.Find?.Invoke(plan)?.Measurement.Course };
         var arm = result.Divergence?.Arms.FirstOrDefault(one => one.Set == key.Set);
         return new PlayedRun(run, hasTimeline ? plan.Spec : null)

@@ -23,7 +23,7 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
 
     public void Export(ScenarioOutcome outcome)
     {
-        Statement statement = ResultText.Of(outcome.Result, Context with { Story = outcome.Story });
+        ComposedAnswer statement = ResultText.Of(outcome.Result, Context with { Story = outcome.Story });
         Print(outcome.Result, outcome.Shown is null ? statement : statement with { Tables = [] });
         if (outcome.Example is { } example) examples[outcome.Result.Scenario] = example;
         ShowTables(outcome);
@@ -40,17 +40,17 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
             {
                 Metrics = [.. judged.Study.Metrics.Where(comparison => isShown(comparison.Metric))],
             })));
-        foreach (JudgedStudy study in outcome.Result.Curve?.Levels.Select(level => level.Judged) ?? [judged])
+        foreach (StudyComparison study in outcome.Result.Curve?.Levels.Select(level => level.Judged) ?? [judged])
             Show(runs.WithLength(StackedTable.Of(study, isShown)), runs.WithLength(CompareTable.Of(study, isShown)));
         output.Write("\n");
     }
 
     /// <summary>Prints the scenario's question and problems, for a command that prints its own conclusion.</summary>
-    public Statement Head(ScenarioResult result)
+    public ComposedAnswer Head(ScenarioResult result)
     {
         var problems = result.Problems.Where(problem => problem.Kind != ProblemKind.ExpectationMissed);
         result = result with { Problems = [.. problems] };
-        Statement statement = ResultText.Of(result with { Expectations = [], Bounds = [] }, Context);
+        ComposedAnswer statement = ResultText.Of(result with { Expectations = [], Bounds = [] }, Context);
         Print(result, statement);
         return statement;
     }
@@ -92,11 +92,11 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
             options, ResultText.Of(next).Diagnostics, examples.GetValueOrDefault(next.Scenario)));
     }
 
-    private void Print(ScenarioResult result, Statement statement)
+    private void Print(ScenarioResult result, ComposedAnswer statement)
     {
         if (results.Count > 0) output.Write("\n");
         results.Add(result);
         if (IsShort) new AnswerWriter(output, columns).Write(statement.Parts);
-        else StatementWriter.WriteTerminal(output, statement, columns);
+        else ComposedAnswerWriter.WriteTerminal(output, statement, columns);
     }
 }

@@ -8,14 +8,14 @@ namespace FlowSim.Scenarios.Planning;
 /// <remarks>Clusters have the numbers that reports give them: from 0, and consecutively across epochs. An epoch's
 /// clusters are formed of its members, so the entries of <c>members</c> that decide those are resolved first.</remarks>
 /// <param name="groups">The groups that have been drawn so far.</param>
-internal sealed class ClusterSelection(Scenario scenario, Luck luck, IReadOnlyList<NodeGroup> groups)
+internal sealed class ClusterSelection(Scenario scenario, KeyedRandom luck, IReadOnlyList<NodeGroup> groups)
 {
     /// <summary>The epochs whose members are being resolved.</summary>
     private readonly HashSet<int> resolving = [];
 
     /// <summary>The epoch of a selector's cluster.</summary>
     /// <exception cref="ScenarioException">The scenario has no clusters.</exception>
-    public static int EpochOf(WrittenChoice choice, Scenario scenario) =>
+    public static int EpochOf(WrittenSelector choice, Scenario scenario) =>
         scenario.Pipeline is { Spec.Clusters.Count: > 0 and var perEpoch }
             ? choice.Cluster!.Value / perEpoch
             : throw choice.At.Error("this scenario has no clusters, as it has no transactions; add a 'pipeline' with "
@@ -30,13 +30,13 @@ internal sealed class ClusterSelection(Scenario scenario, Luck luck, IReadOnlyLi
     }
 
     /// <summary>The error for a cluster whose members depend on themselves.</summary>
-    public static ScenarioException Circular(WrittenChoice choice) => choice.At.Error(
+    public static ScenarioException Circular(WrittenSelector choice) => choice.At.Error(
         Invariant($"cluster {choice.Cluster} is formed of the nodes that 'members' leaves in its epoch, so it cannot ")
         + "decide those; select these nodes by 'role' or 'nodes', or list their entry last");
 
     /// <summary>The node indexes of a selector's cluster.</summary>
     /// <exception cref="ScenarioException">The cluster cannot be formed.</exception>
-    public HashSet<int> MembersOf(WrittenChoice choice)
+    public HashSet<int> MembersOf(WrittenSelector choice)
     {
         int epoch = EpochOf(choice, scenario), perEpoch = scenario.Pipeline!.Spec.Clusters.Count;
         if (!resolving.Add(epoch)) throw Circular(choice);

@@ -61,7 +61,7 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
     public Draft? Without(ScenarioException error)
     {
         if (error.At is not var (file, line, column)) return null;
-        Place at = new(file, line, column);
+        SourcePosition at = new(file, line, column);
         if (error.Rule is null && !Holds(Scenario, at, [])) return this;
         if (error.Meant is { } key && ReferenceEquals(KeyHints.WithHome(error, Scenario), error))
             return this with
@@ -80,10 +80,10 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
     }
 
     private static bool HasGroup(YamlNode entry) => entry is YamlMapping keys
-        && keys.Entries.SelectMany(one => one.Value.Each).Any(ChoiceFormat.Group.IsSetIn);
+        && keys.Entries.SelectMany(one => one.Value.Each).Any(SelectorFormat.Group.IsSetIn);
 
     /// <summary>Replaces or removes an invalid top-level key; null if that does not fix the error.</summary>
-    private YamlMapping? Filled(ScenarioException error, Place at)
+    private YamlMapping? Filled(ScenarioException error, SourcePosition at)
     {
         foreach ((string key, string value) in Fillers)
         {
@@ -93,7 +93,7 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
         }
 
         if (error.Unknown is { IsForeign: true, Key: var unknown } && Scenario.Entries.Any(entry => entry.Key.At == at)
-            && Home.Of(ScenarioFormat.Section, unknown) is null) return Scenario.With(unknown, null);
+            && KeyLocator.Of(ScenarioFormat.Section, unknown) is null) return Scenario.With(unknown, null);
         return Scenario.Find("decides") is { } decides && Holds(decides, at, [])
             ? Scenario.With("decides", null).With("challenge", null).With("tune", null)
             : null;
@@ -102,7 +102,7 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
     /// <summary>Prunes the removable parts that contain a source position; null if the node itself is removed.
     /// </summary>
     private static YamlNode? Pruned(
-        YamlNode node, string path, int depth, Place at, List<string> rules, List<YamlNode> removed)
+        YamlNode node, string path, int depth, SourcePosition at, List<string> rules, List<YamlNode> removed)
     {
         // Never prune inside a condition or assumption: it might then override nothing, which is a new error.
         if (depth > Deepest || path is ".conditions" or ".assumed" || !Holds(node, at, [])) return node;
@@ -144,14 +144,14 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
 
     /// <summary>Whether an upgrade has the runbook, which takes its image from a rollout or release with the error.
     /// </summary>
-    private static bool NeedsRemovedImage(YamlMapping upgrade, Place at) =>
+    private static bool NeedsRemovedImage(YamlMapping upgrade, SourcePosition at) =>
         upgrade.Find(RunbookFormat.Key) is not (null or YamlList)
         && ((string[])["rollouts", "releases"]).Any(key => upgrade.Find(key) is { } list && Holds(list, at, []));
 
     /// <summary>
     /// Removes all of a set's flags and constants if one of them has the error, since they depend on each other.
     /// </summary>
-    private static YamlMapping? WithoutParameters(YamlMapping set, Place at)
+    private static YamlMapping? WithoutParameters(YamlMapping set, SourcePosition at)
     {
         ILookup<bool, YamlEntry> entries = set.Entries.ToLookup(entry =>
             ParameterFormat.Written.Any(field => field.Key == entry.Key.Text));
@@ -160,7 +160,7 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
     }
 
     /// <summary>The validation rules to skip after removing the governance action at a source position.</summary>
-    private static IEnumerable<string> AfterAct(YamlList acts, Place at)
+    private static IEnumerable<string> AfterAct(YamlList acts, SourcePosition at)
     {
         static bool Has(YamlNode act, params string[] keys) => keys.Any(key => (act as YamlMapping)?.Find(key) is { });
         foreach (YamlNode act in acts.Items.Where(act => Holds(act, at, [])))
@@ -173,7 +173,7 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
     }
 
     /// <summary>Renames the key at a source position. Memoized, because YAML aliases share nodes.</summary>
-    private static YamlNode Renamed(YamlNode node, Place at, string key, Dictionary<YamlNode, YamlNode> done)
+    private static YamlNode Renamed(YamlNode node, SourcePosition at, string key, Dictionary<YamlNode, YamlNode> done)
     {
         if (node is YamlScalar) return node;
         if (done.TryGetValue(node, out YamlNode? known)) return known;
@@ -190,7 +190,7 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
         };
     }
 
-    private static bool Holds(YamlNode node, Place at, HashSet<object> seen) => node.At == at || node switch
+    private static bool Holds(YamlNode node, SourcePosition at, HashSet<object> seen) => node.At == at || node switch
     {
         YamlScalar scalar => at with { Column = scalar.At.Column } == scalar.At && at.Column > scalar.At.Column
             && at.Column <= scalar.At.Column + scalar.Text.Length,

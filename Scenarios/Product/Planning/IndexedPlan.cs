@@ -17,7 +17,7 @@ internal sealed class IndexedPlan
         this.file = file;
         IReadOnlyList<PlannedRun> all = Plan.Sample(file, selection.Seed, isWatched);
         IReadOnlyList<PlannedRun> chosen = selection.Of(all);
-        IReadOnlyList<PlannedRun> others = OtherWorlds.Of(chosen, all);
+        IReadOnlyList<PlannedRun> others = ScenarioVariants.Of(chosen, all);
         Sample = [.. chosen, .. others];
         ILookup<(string, string), PlannedRun> variants =
             OnePerSet(others).ToLookup(run => (run.Scenario.NameInFile, run.Set.Name));

@@ -20,7 +20,7 @@ internal static class LateSelection
 
     /// <summary>The late nodes: the share of all operators, or without operators, of each role.</summary>
     /// <param name="luck">Null to take the first by name.</param>
-    public static NodeSet Of(WrittenLate late, IReadOnlyList<NodeSpec> nodes, Luck? luck) => new(nodes.Count,
+    public static NodeSet Of(WrittenLate late, IReadOnlyList<NodeSpec> nodes, KeyedRandom? luck) => new(nodes.Count,
         Pools(late, nodes).SelectMany(operators => operators
             .OrderBy(own => luck?.For("late operators").Draw(Mix64.OfText(own.Key)))
             .ThenBy(own => own.Key, StringComparer.Ordinal)

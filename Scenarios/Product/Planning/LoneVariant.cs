@@ -17,12 +17,12 @@ internal static class LoneVariant
     public static YamlMapping Of(InputFile file, Scenario scenario, bool keepsExpectations = true)
     {
         YamlMapping written = scenario.Expansion ?? ScriptLength.WrittenOut(LoneScenario.Of(file, scenario), scenario);
-        (IReadOnlyList<OtherWorld> below, IReadOnlyList<OtherWorld> above) = scenario.VariantLayers;
+        (IReadOnlyList<ModelVariant> below, IReadOnlyList<ModelVariant> above) = scenario.VariantLayers;
         YamlMapping[] layers = [.. below.Select(one => one.World), written, .. above.Select(one => one.World)];
-        foreach (Field field in WorldFormat.Assumable.Append(OverrideLayer.Upgrade))
+        foreach (Field field in ModelFormat.Assumable.Append(OverrideLayer.Upgrade))
         {
             // A network of consensus nodes ignores the profile's pipeline, and so the profile's variants of it.
-            if (field == WorldFormat.Pipeline && scenario.Pipeline is null) continue;
+            if (field == ModelFormat.Pipeline && scenario.Pipeline is null) continue;
             YamlNode[] values = [.. layers.Select(layer => layer.Find(field.Key)).OfType<YamlNode>()];
             if (values.Length > 0) written = written.With(field.Key, Layers.Merged(field.Shape, written.At, values));
         }
@@ -55,7 +55,7 @@ internal static class LoneVariant
 
     private static YamlMapping WithParameters(YamlMapping written, YamlMapping[] layers)
     {
-        string key = WorldFormat.Parameters.Key;
+        string key = ModelFormat.Parameters.Key;
         YamlMapping[] all = [.. layers.Select(layer => layer.Find(key)).OfType<YamlMapping>()];
         if (all.All(one => ReferenceEquals(one, written.Find(key)))) return written;
         return written.With(key, Overrides.Merged(all.Select(Flags.Expand)).With("flags", Flags.Remaining(all)));
@@ -75,7 +75,7 @@ internal static class LoneVariant
     private static YamlMapping WithEdited(YamlMapping keys, ParameterSet set, Scenario scenario)
     {
         keys = keys with { Entries = [.. keys.Entries.Except(OverrideLayer.EntryEdits(keys).Entries)] };
-        (IReadOnlyList<OtherWorld> below, IReadOnlyList<OtherWorld> above) = scenario.VariantLayers;
+        (IReadOnlyList<ModelVariant> below, IReadOnlyList<ModelVariant> above) = scenario.VariantLayers;
         if (new ListEdits(set.Written, [.. below, .. above]).Change(SetConfigFormat.InSet))
             keys = keys.With(SetConfigFormat.Name, Yaml.List(set.LiveChanges.Select(change => change.Source)));
         return keys.With(Overrides.Merged(keys, set.EditedLists!));

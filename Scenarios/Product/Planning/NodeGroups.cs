@@ -20,10 +20,10 @@ internal sealed class NodeGroups
     private readonly Scenario scenario;
     private readonly bool isOfOneSeed;
     private readonly List<NodeGroup> drawn = [];
-    private readonly List<WrittenChoice> waiting;
+    private readonly List<WrittenSelector> waiting;
     private readonly NodeSelection selection;
 
-    private NodeGroups(Scenario scenario, Luck? luck, List<string>? draws)
+    private NodeGroups(Scenario scenario, KeyedRandom? luck, List<string>? draws)
     {
         (this.scenario, isOfOneSeed) = (scenario, luck is not null);
         selection = new(scenario.Nodes, scenario.Network.Regions, luck)
@@ -40,20 +40,20 @@ internal sealed class NodeGroups
     /// <param name="luck">Null to rank the candidates by their position.</param>
     /// <param name="draws">Receives a line for each random choice; null to record none.</param>
     /// <exception cref="ScenarioException">A group has no definition, two, or a circular one.</exception>
-    public static IReadOnlyList<NodeGroup> Of(Scenario scenario, Luck? luck, List<string>? draws)
+    public static IReadOnlyList<NodeGroup> Of(Scenario scenario, KeyedRandom? luck, List<string>? draws)
     {
         NodeGroups groups = new(scenario, luck, draws);
         while (groups.waiting.Count > 0) groups.DrawNext();
         return groups.drawn;
     }
 
-    private static IEnumerable<WrittenChoice> Named(Scenario scenario) =>
+    private static IEnumerable<WrittenSelector> Named(Scenario scenario) =>
         Selectors.In(scenario).Where(one => one.Group is not null);
 
-    private WrittenChoice DefinitionAmong(WrittenChoice[] uses)
+    private WrittenSelector DefinitionAmong(WrittenSelector[] uses)
     {
         YamlScalar name = uses[0].Group!;
-        if (scenario.Nodes.Any(node => Nearest.IsSame(node.Name, name.Text)))
+        if (scenario.Nodes.Any(node => Suggestions.IsSame(node.Name, name.Text)))
             throw name.At.Error($"'{name.Text}' is the name of a node; give the group another");
         bool isRandom = uses.Any(one => one.HasSize);
         return uses.Where(one => isRandom ? one.HasSize : one.HasFilter).DistinctBy(one => one.Content).ToArray() switch
@@ -69,7 +69,7 @@ internal sealed class NodeGroups
     private ScenarioException Undefined(YamlScalar name)
     {
         string[] others = [.. Named(scenario).Select(one => one.Group!.Text).Except([name.Text])];
-        string advice = Nearest.Closest(name.Text, others) is { } meant ? $"did you mean '{meant}'?"
+        string advice = Suggestions.Closest(name.Text, others) is { } meant ? $"did you mean '{meant}'?"
             : $"write for instance '{{ group: {name.Text}, role: execution, count: 2 }}' once, and again in each set "
                 + "that replaces that list";
         return name.At.Error($"nothing in this run says which nodes the group '{name.Text}' has; {advice}");
@@ -77,7 +77,7 @@ internal sealed class NodeGroups
 
     private void DrawNext()
     {
-        WrittenChoice next = waiting.Find(one => !AwaitsGroup(one)) ?? throw Circular();
+        WrittenSelector next = waiting.Find(one => !AwaitsGroup(one)) ?? throw Circular();
         string name = next.Group!.Text;
         Pick pick = selection.Ranked(next with { Group = null }, $"choice of nodes: group {name}");
         HashSet<int> avoided = isOfOneSeed ? [.. RivalsOf(name).Where(IsKnown).SelectMany(MembersOf)] : [];
@@ -87,14 +87,14 @@ internal sealed class NodeGroups
         waiting.Remove(next);
     }
 
-    private bool IsWaiting(YamlScalar name) => waiting.Exists(one => Nearest.IsSame(one.Group!.Text, name.Text));
+    private bool IsWaiting(YamlScalar name) => waiting.Exists(one => Suggestions.IsSame(one.Group!.Text, name.Text));
 
     /// <summary>Whether a selector's candidates depend on a group that is not drawn yet.</summary>
-    private bool AwaitsGroup(WrittenChoice choice) => choice.Except.Any(IsWaiting) || AwaitsMembers(choice);
+    private bool AwaitsGroup(WrittenSelector choice) => choice.Except.Any(IsWaiting) || AwaitsMembers(choice);
 
     /// <summary>Whether such a group decides the members of the epoch in which a selector's cluster is formed.
     /// </summary>
-    private bool AwaitsMembers(WrittenChoice choice) => choice.Cluster is not null
+    private bool AwaitsMembers(WrittenSelector choice) => choice.Cluster is not null
         && ClusterSelection.Deciding(ClusterSelection.EpochOf(choice, scenario), scenario)
             .Any(entry => entry.Of.Except.Append(entry.Of.Group).OfType<YamlScalar>().Any(IsWaiting));
 
@@ -102,13 +102,13 @@ internal sealed class NodeGroups
         ? ClusterSelection.Circular(ofCluster)
         : waiting[0].At.Error("a group excludes itself, directly or through another; remove one name from 'except'");
 
-    private bool IsKnown(WrittenChoice choice) =>
+    private bool IsKnown(WrittenSelector choice) =>
         (choice.Group is { } name ? !IsWaiting(name) : !choice.HasSize) && !AwaitsGroup(choice);
 
-    private int[] MembersOf(WrittenChoice choice) => selection.Of(choice, "").Members.ToArray();
+    private int[] MembersOf(WrittenSelector choice) => selection.Of(choice, "").Members.ToArray();
 
     /// <summary>The selectors with which a group should share no node, as that could make the plan invalid.</summary>
-    private IEnumerable<WrittenChoice> RivalsOf(string group)
+    private IEnumerable<WrittenSelector> RivalsOf(string group)
     {
         IReadOnlyList<WrittenAct> acts = scenario.Upgrade?.Acts ?? [];
         return
@@ -122,11 +122,11 @@ internal sealed class NodeGroups
                 (one, other) => one.Plan.From == other.Plan.From || one.Image.Text == other.Image.Text),
             .. Among(acts, one => one.Of, (one, other) => one.At == other.At),
             .. acts.Where(act => act.From is not null && act.Of.Group?.Text == group)
-                .Select(clone => new WrittenChoice(clone.From!.At, [clone.From], null, null, null, null, null)),
+                .Select(clone => new WrittenSelector(clone.From!.At, [clone.From], null, null, null, null, null)),
         ];
 
-        IEnumerable<WrittenChoice> Among<T>(IEnumerable<T> all, Func<T, WrittenChoice?> of, Func<T, T, bool> clash) =>
+        IEnumerable<WrittenSelector> Among<T>(IEnumerable<T> all, Func<T, WrittenSelector?> of, Func<T, T, bool> clash) =>
             all.Where(own => of(own)?.Group?.Text == group)
-                .SelectMany(own => all.Where(other => clash(own, other))).Select(of).OfType<WrittenChoice>();
+                .SelectMany(own => all.Where(other => clash(own, other))).Select(of).OfType<WrittenSelector>();
     }
 }

@@ -48,7 +48,7 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
     }
 
     private YamlNode? FlagsIn(int layer) =>
-        layer < OfSets ? layers[layer].Find(WorldFormat.Parameters.Key) : layers[layer];
+        layer < OfSets ? layers[layer].Find(ModelFormat.Parameters.Key) : layers[layer];
 
     private IEnumerable<Pasted> All() =>
         from layer in layers.Index()
@@ -60,7 +60,7 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
 
     /// <summary>Whether epochs are prepared on chain. Writing a key must not turn that on.</summary>
     private bool HasProtocol(int layer) => text.Study is not null
-        || (layers[layer].Find(WorldFormat.Protocol.Key) ?? text.World.Find(WorldFormat.Protocol.Key)) is not null;
+        || (layers[layer].Find(ModelFormat.Protocol.Key) ?? text.World.Find(ModelFormat.Protocol.Key)) is not null;
 
     private void LeaveOut(List<Pasted> open, Predicate<Pasted> isIdle, string why)
     {
@@ -177,7 +177,7 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
 
         /// <summary>A set has its parameters at the top level.</summary>
         public string[] Path => Layer < OfSets && Flag.Section is ["sync"]
-            ? [WorldFormat.Parameters.Key, .. Flag.Section, Flag.Field.Key]
+            ? [ModelFormat.Parameters.Key, .. Flag.Section, Flag.Field.Key]
             : [.. Flag.Section, Flag.Field.Key];
     }
 }

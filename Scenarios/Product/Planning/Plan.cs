@@ -158,7 +158,7 @@ public static class Plan
         }
         catch (ScenarioException error)
         {
-            Diagnosis.Offer(error, file.Files);
+            ErrorCollector.Offer(error, file.Files);
             throw;
         }
     }
@@ -205,7 +205,7 @@ public static class Plan
                 : null,
             Upgrade = resolved.Upgrade,
             Epochs = set.Timeline.Epochs,
-            LeadersInTurn = Turns.Of(set.Epoch.Leaders, resolved.Nodes, seed),
+            LeadersInTurn = RoundRobinLeaders.Of(set.Epoch.Leaders, resolved.Nodes, seed),
             Parameters = set.Parameters,
             Sync = set.Parameters.Sync ?? Sync.SyncConfig.FlowGo,
             ImageParameters = SettingParameters.OfImages(scenario.Upgrade, set.Parameters),
@@ -283,7 +283,7 @@ internal sealed record Selection(string? Scenario, string? Set, ulong? Seed)
             throw new ScenarioException($"--tag {Tag}: scenario {Scenario} does not have this tag");
         string[] known = [.. runs.SelectMany(run => run.Scenario.Tags).Distinct()];
         throw new ScenarioException($"--tag {Tag} matches no scenario; " + (known.Length > 0
-            ? Nearest.Allowed(Tag, known)
+            ? Suggestions.Allowed(Tag, known)
             : "the file has no 'tags', so add them to its scenarios or leave out --tag"));
     }
 
@@ -295,6 +295,6 @@ internal sealed record Selection(string? Scenario, string? Set, ulong? Seed)
         return kept.Length > 0
             ? kept
             : throw new ScenarioException($"{option} {wanted} matches no run; "
-                + Nearest.Allowed(wanted, [.. runs.Select(name).Distinct()], "flowsim plan"));
+                + Suggestions.Allowed(wanted, [.. runs.Select(name).Distinct()], "flowsim plan"));
     }
 }

@@ -23,13 +23,13 @@ internal record PlannedUpgrade(
         [.. (Scenario.Protocol?.Governance ?? []).OrderBy(act => act.Time)];
 
     /// <summary>Whether a selector's nodes are known.</summary>
-    public bool IsSettled(WrittenChoice? choice) => IsOfOneSeed || !Selectors.Vary(choice, Scenario);
+    public bool IsSettled(WrittenSelector? choice) => IsOfOneSeed || !Selectors.Vary(choice, Scenario);
 
     /// <summary>
     /// Whether to validate this node selector now. Fixed selectors are validated once, without a seed; random selectors
     /// are validated for each seed.
     /// </summary>
-    public bool IsDue(WrittenChoice? choice) => IsOfOneSeed == Selectors.Vary(choice, Scenario);
+    public bool IsDue(WrittenSelector? choice) => IsOfOneSeed == Selectors.Vary(choice, Scenario);
 
     /// <summary>
     /// Whether this seed draws the epoch members at random. Checks of who is a member are then skipped, so that an
@@ -98,7 +98,7 @@ internal sealed record PlannedLength(SimTime End, View Last)
 
     /// <summary>Rejects a time outside the run.</summary>
     /// <exception cref="ScenarioException">The time is not before the run's planned end.</exception>
-    public void Refuse(Place at, SimTime when)
+    public void Refuse(SourcePosition at, SimTime when)
     {
         if (when < End) return;
         throw at.Error($"the run is planned to end at {Format(End)}; choose an earlier time, or a longer 'duration'");
@@ -106,7 +106,7 @@ internal sealed record PlannedLength(SimTime End, View Last)
 
     /// <summary>Rejects a height or view outside the run.</summary>
     /// <exception cref="ScenarioException">A height or view lies beyond the run.</exception>
-    public void Refuse(Place at, string what, ulong number)
+    public void Refuse(SourcePosition at, string what, ulong number)
     {
         if (number <= Last.Value) return;
         throw at.Error(

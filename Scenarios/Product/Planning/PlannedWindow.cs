@@ -240,7 +240,7 @@ internal static class PlannedWindow
         SimDuration longest = SimDuration.Zero;
         for (ulong seed = 1; seed <= ReferenceSeeds; seed++)
         {
-            RolloutPlan plan = new(rollout, spec.Upgrade!, spec.Nodes, new Luck(seed));
+            RolloutPlan plan = new(rollout, spec.Upgrade!, spec.Nodes, new KeyedRandom(seed));
             SimDuration length = SimDuration.Zero;
             for (int wave = 0; wave < plan.Waves; wave++)
                 length += plan.LengthOf(wave) + (wave + 1 < plan.Waves ? plan.SoakOf(wave) : SimDuration.Zero);

@@ -10,22 +10,22 @@ namespace FlowSim.Scenarios.Planning;
 internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, IReadOnlyList<YamlMapping> overrides)
 {
     /// <summary>The conditions and model variants among the layers, the lowest first.</summary>
-    public IReadOnlyList<OtherWorld> Variants { get; init; } = [];
+    public IReadOnlyList<ModelVariant> Variants { get; init; } = [];
 
-    public T Read<T>(Shape<T> shape, Field field, params IReadOnlyList<YamlNode?> top) => Layers.Read(
+    public T Read<T>(YamlShape<T> shape, Field field, params IReadOnlyList<YamlNode?> top) => Layers.Read(
         shape, scenario.At, [profile.World.Find(field.Key), .. OverridesOf(field), .. top]);
 
     /// <summary>The values that a set inherits, as the keys of a set.</summary>
     public YamlMapping Inherited => field ??= MergeInherited();
 
     /// <summary>The position of the last override of a field, or of the scenario if there is none.</summary>
-    public Place PlaceOf(Field field) =>
+    public SourcePosition PlaceOf(Field field) =>
         OverridesOf(field).OfType<YamlNode>().LastOrDefault()?.At ?? scenario.At;
 
     /// <summary>Processing times: the profile's, overridden by its calibrations and then by the scenario.</summary>
     public ProcessingSpec Processing(params IReadOnlyList<YamlNode?> top) => Layers.Read(
-        ProcessingFormat.Section, scenario.At, [profile.World.Find(WorldFormat.Processing.Key),
-            .. profile.Calibrations.Select(calibration => calibration.Layer), .. OverridesOf(WorldFormat.Processing),
+        ProcessingFormat.Section, scenario.At, [profile.World.Find(ModelFormat.Processing.Key),
+            .. profile.Calibrations.Select(calibration => calibration.Layer), .. OverridesOf(ModelFormat.Processing),
             .. top]);
 
     /// <summary>
@@ -34,20 +34,20 @@ internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, I
     /// </summary>
     public WrittenPipeline? PipelineFor(IEnumerable<NodeSpec> nodes, bool isNeeded)
     {
-        static bool HasPipeline(YamlMapping layer) => layer.Find(WorldFormat.Pipeline.Key) is not null;
+        static bool HasPipeline(YamlMapping layer) => layer.Find(ModelFormat.Pipeline.Key) is not null;
         bool isWritten = overrides.SkipWhile(layer => !ReferenceEquals(layer, scenario.World)).Any(HasPipeline);
         if (!isNeeded && !isWritten && nodes.All(node => node.Role == Role.Consensus)) return null;
         return overrides.Append(profile.World).Any(HasPipeline)
-            ? Read(PipelineFormat.Section, WorldFormat.Pipeline)
+            ? Read(PipelineFormat.Section, ModelFormat.Pipeline)
             : null;
     }
 
     /// <summary>The <c>protocol</c> section, if the scenario or an override has one. The profile only supplies
     /// defaults.</summary>
     public WrittenProtocol? Protocol(params IReadOnlyList<YamlNode?> top) =>
-        OverridesOf(WorldFormat.Protocol).Concat(top).All(layer => layer is null)
+        OverridesOf(ModelFormat.Protocol).Concat(top).All(layer => layer is null)
             ? null
-            : Read(ProtocolFormat.Section, WorldFormat.Protocol, top);
+            : Read(ProtocolFormat.Section, ModelFormat.Protocol, top);
 
     /// <summary>The <c>upgrade</c> section, if the scenario or an override has one.</summary>
     public WrittenUpgrade? Upgrade(params IReadOnlyList<YamlNode?> top)
@@ -64,14 +64,14 @@ internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, I
     public IReadOnlyList<CalibrationInForce> Calibrations =>
     [
         .. profile.Calibrations.Select(calibration => new CalibrationInForce(calibration,
-            OverridesOf(WorldFormat.Processing).Any(layer =>
+            OverridesOf(ModelFormat.Processing).Any(layer =>
                 (layer as YamlMapping)?.Find(calibration.Constant.Text) is not null))),
     ];
 
     /// <summary>The <c>network</c> and <c>processing</c> overrides as text.</summary>
     public IReadOnlyList<string> Written =>
     [
-        .. from section in (Field[])[WorldFormat.Network, WorldFormat.Processing]
+        .. from section in (Field[])[ModelFormat.Network, ModelFormat.Processing]
            from layer in OverridesOf(section).OfType<YamlNode>()
            select $"{section.Key}: {FlowText.Of(layer)}",
     ];
@@ -79,8 +79,8 @@ internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, I
     private YamlMapping MergeInherited()
     {
         IEnumerable<YamlMapping> calibrations = profile.Calibrations
-            .Select(calibration => Yaml.Mapping((WorldFormat.Processing.Key, calibration.Layer)));
-        YamlMapping events = new Values(scenario.Source ?? Yaml.Mapping())
+            .Select(calibration => Yaml.Mapping((ModelFormat.Processing.Key, calibration.Layer)));
+        YamlMapping events = new SectionReader(scenario.Source ?? Yaml.Mapping())
             .Only([OverrideLayer.Faults, OverrideLayer.Liars, OverrideLayer.Outages, OverrideLayer.Upgrade]);
         YamlMapping[] layers = [profile.World, .. calibrations, events, .. overrides];
         return Overrides.Merged(layers.Select(Overrides.AsSet))
@@ -94,5 +94,5 @@ internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, I
             [ExpandFlags(profile.World), .. overrides.Select(ExpandFlags), set]), targetView));
 
     private static YamlMapping? ExpandFlags(YamlMapping layer) =>
-        layer.Find(WorldFormat.Parameters.Key) is YamlMapping written ? Flags.Expand(written) : null;
+        layer.Find(ModelFormat.Parameters.Key) is YamlMapping written ? Flags.Expand(written) : null;
 }

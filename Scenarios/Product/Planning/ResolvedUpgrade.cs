@@ -190,17 +190,17 @@ internal sealed class ResolvedUpgrade(
         .Where(node => step.Role is null || nodes[node].Role == step.Role));
 
     private int? FromOf(WrittenAct entry) => entry.From is { } name
-        ? selection.Of(new WrittenChoice(name.At, [name], null, null, null, null, null), "").Members[0]
+        ? selection.Of(new WrittenSelector(name.At, [name], null, null, null, null, null), "").Members[0]
         : null;
 
-    private NodeSet Choose(WrittenChoice? choice, string what)
+    private NodeSet Choose(WrittenSelector? choice, string what)
     {
         Pick pick = PickOf(choice, what);
         return SetOf(pick.Ranked.Take(pick.Count));
     }
 
     /// <summary>Ranks a selector's candidates and says how many to take: all, if no seed is given.</summary>
-    private Pick PickOf(WrittenChoice? choice, string what, Predicate<NodeSpec>? isAble = null, string ofWhat = "")
+    private Pick PickOf(WrittenSelector? choice, string what, Predicate<NodeSpec>? isAble = null, string ofWhat = "")
     {
         if (choice is null)
             return new Pick([.. Enumerable.Range(0, nodes.Count).Where(node => isAble?.Invoke(nodes[node]) ?? true)],

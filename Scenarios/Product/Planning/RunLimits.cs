@@ -96,7 +96,7 @@ internal static class RunLimits
     /// <summary>
     /// Refuses an upgrade study with too many arms. With <c>orderings</c>, the limit on grid strategies applies.
     /// </summary>
-    public static void RefuseArms(long arms, bool hasOrderings, Place study)
+    public static void RefuseArms(long arms, bool hasOrderings, SourcePosition study)
     {
         int most = hasOrderings ? GridFormat.MostStrategies : MostArms;
         if (arms > most)

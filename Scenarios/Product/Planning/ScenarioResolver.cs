@@ -6,7 +6,7 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Turns a scenario as written into a validated one: merges its layers, and expands its study.</summary>
-internal sealed class ScenarioResolver(Closure files, int format)
+internal sealed class ScenarioResolver(SourceFiles files, int format)
 {
     /// <param name="variantName">The condition or model variant; null for the base case.</param>
     public Scenario Resolve(WrittenScenario written, string? variantName)
@@ -33,8 +33,8 @@ internal sealed class ScenarioResolver(Closure files, int format)
             : null;
         profile = snapshot?.Profile ?? profile;
         if (OrderingExpansion.IsAsked(written)) written = OrderingExpansion.Of(written) with { Seeds = written.Seeds };
-        OtherWorlds variants = new(written, profile) { Files = files };
-        (IReadOnlyList<OtherWorld> below, IReadOnlyList<OtherWorld> above) = variants.LayersOf(variantName);
+        ScenarioVariants variants = new(written, profile) { Files = files };
+        (IReadOnlyList<ModelVariant> below, IReadOnlyList<ModelVariant> above) = variants.LayersOf(variantName);
         if (written.Study is not null)
             written = StudyExpansion.Of(written, profile, files, above) with { Seeds = written.Seeds };
         IReadOnlyList<WrittenSet> writtenSets = written.Expanded is { Source: { } source, Arms: var arms }
@@ -49,7 +49,7 @@ internal sealed class ScenarioResolver(Closure files, int format)
         CommitteeSize[] committees = written.Map is null ? CommitteeFormat.Of(written.Sets, resolver.Nodes) : [];
         CommitteeFormat.Check(written with { Sets = resolver.Written }, committees, resolver.Nodes);
         SetPopulation population = resolver.PopulationOf(resolver.Written[0]);
-        var troubles = Troubles.Of(written, profile, set: null, layers.Variants);
+        var troubles = InjectedFaults.Of(written, profile, set: null, layers.Variants);
         ScenarioGrid? grid = written.Grid is null ? null : ScenarioGrid.Of(written.Grid, layers.Upgrade);
         IReadOnlyList<ParameterSet> sets = resolver.All(grid);
         WrittenProtocol? protocol = written.Grid is null ? layers.Protocol() : null;
@@ -60,7 +60,7 @@ internal sealed class ScenarioResolver(Closure files, int format)
             isNeeded: protocol is not null || grid is not null);
         var scenario = new Scenario
         {
-            Name = OtherWorlds.NameIn(written.NameAt.Text, variantName),
+            Name = ScenarioVariants.NameIn(written.NameAt.Text, variantName),
             World = variantName,
             Question = written.Question,
             Tags = written.Tags,
@@ -71,7 +71,7 @@ internal sealed class ScenarioResolver(Closure files, int format)
             ProfileHasSchedule = profile.HasSchedule,
             Nodes = population.Nodes,
             IsResized = resolver.Written.Any(set => set.Counts.Entries.Count > 0),
-            NodesAt = layers.PlaceOf(WorldFormat.Nodes),
+            NodesAt = layers.PlaceOf(ModelFormat.Nodes),
             Notes = [.. YamlMistake.CutAt(files.Root, written.QuestionAt), .. resolver.Notes,
                 .. written.Expanded?.Notes ?? [], .. snapshot?.Notes ?? [], .. FindNotes(written, unexpanded)],
             CommaNotes = unexpanded.CommaNotes,
@@ -116,7 +116,7 @@ internal sealed class ScenarioResolver(Closure files, int format)
             Seeds = written.Seeds,
             HasBareSeed = written.HasBareSeed,
             Length = written.Length,
-            WarmupViews = written.WarmupViews ?? UsualWarmup.Of(written, upgrade, protocol, sets, pipeline),
+            WarmupViews = written.WarmupViews ?? DefaultWarmup.Of(written, upgrade, protocol, sets, pipeline),
             Expectations = ResolveExpectations(written),
             Format = format,
             MayHalt = written.MayHalt,
@@ -135,7 +135,7 @@ internal sealed class ScenarioResolver(Closure files, int format)
         };
         if (written.Expanded is { } study) scenario = AddStudy(scenario, study);
         Check(scenario, written);
-        return written.Expanded is null ? scenario : ScenarioPremises.Described(scenario, written.Expanded.Details);
+        return written.Expanded is null ? scenario : ScenarioAssumptions.Described(scenario, written.Expanded.Details);
     }
 
     private static Expectation[] ResolveExpectations(WrittenScenario written) =>
@@ -156,9 +156,9 @@ internal sealed class ScenarioResolver(Closure files, int format)
     /// <summary>Notes on what was probably not meant as it was written.</summary>
     private IEnumerable<string> FindNotes(WrittenScenario written, WrittenScenario unexpanded) =>
     [
-        .. Flags.Notes(written.World.Find(WorldFormat.Parameters.Key)), .. written.Sets.SelectMany(set => set.Notes),
+        .. Flags.Notes(written.World.Find(ModelFormat.Parameters.Key)), .. written.Sets.SelectMany(set => set.Notes),
         .. AmbiguousNumbers.Notes(written.Source), .. unexpanded.CommaNotes,
-        .. written.Sets.Select(set => set.Description?.At).OfType<Place>().Distinct()
+        .. written.Sets.Select(set => set.Description?.At).OfType<SourcePosition>().Distinct()
             .SelectMany(at => YamlMistake.CutAt(files.Root, at)),
     ];
 

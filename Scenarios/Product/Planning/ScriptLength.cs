@@ -71,7 +71,7 @@ internal static class ScriptLength
     private static SimTime RoundedUp(SimTime time) => SimTime.FromSeconds((long)Math.Ceiling(time.TotalSeconds));
 
     /// <summary>When the bounds on the schedule can be judged in all runs; zero if none needs time for that.</summary>
-    private static SimTime ScheduleJudgedAt(PlannedRun[] runs, SimTime stepsEnd, Place scenario)
+    private static SimTime ScheduleJudgedAt(PlannedRun[] runs, SimTime stepsEnd, SourcePosition scenario)
     {
         if (OldPlanning.EndsScriptsEarly) return SimTime.Zero;
         return runs.Where(ScheduleVerdictTime.IsNeeded)

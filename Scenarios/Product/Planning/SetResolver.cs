@@ -10,17 +10,17 @@ internal sealed class SetResolver
     private readonly WrittenScenario text;
     private readonly Profile profile;
     private readonly ProfileLayers layers;
-    private readonly Closure files;
+    private readonly SourceFiles files;
     private readonly SimDuration extension;
     private readonly Dictionary<string, SetPopulation> populations = [];
     private readonly Dictionary<string, (WrittenNetwork Text, RttMatrix Matrix)> networks = [];
 
-    public SetResolver(WrittenScenario text, Profile profile, ProfileLayers layers, Closure files)
+    public SetResolver(WrittenScenario text, Profile profile, ProfileLayers layers, SourceFiles files)
     {
         (this.text, this.profile, this.layers, this.files) = (text, profile, layers, files);
         bool mayExtend = RunbookFormat.MayBeIn(text.Source) || OwnProcedureFormat.MayBeIn(text.Source);
         extension = mayExtend ? Upgrades.Runbook.LongestExtension : SimDuration.Zero;
-        Nodes = layers.Read(NodesFormat.Shape, WorldFormat.Nodes);
+        Nodes = layers.Read(NodesFormat.Shape, ModelFormat.Nodes);
         List = Nodes.List is { } path ? NodeList.Include(files, path, text) : null;
         Written = text.Map is { HasInputs: true } map
             ? [.. map.Cells(text.Sets).Select(cell => Overrides.Under(cell, layers.Variants))]
@@ -42,7 +42,7 @@ internal sealed class SetResolver
     {
         if (grid is not null) RefuseEditsOfGrid();
         bool differ = Written.Any(set => set.Counts.Entries.Count > 0 || OwnNetwork(set) is not null
-            || (Troubles.AreIn(set.Surroundings) && TwinRegions(set).Length > 0));
+            || (InjectedFaults.AreIn(set.Surroundings) && TwinRegions(set).Length > 0));
         ParameterSet[] sets =
             [.. Written.Select(set => Of(set) with { Population = differ ? PopulationOf(set) : null })];
         if (text.Map is { } map) return new ScenarioMap(map).Cells(sets);
@@ -84,22 +84,22 @@ internal sealed class SetResolver
         foreach ((EntryKey key, YamlNode value) in
             layers.Variants.Select(one => one.World).Append(Written[0].Surroundings).SelectMany(ListEdits.In))
         {
-            if (key.Root == OverrideLayer.Upgrade || key.Root == WorldFormat.Protocol)
+            if (key.Root == OverrideLayer.Upgrade || key.Root == ModelFormat.Protocol)
                 throw value.At.Error($"each cell of a grid has its own '{key.Root.Key}'; write the value there");
         }
     }
 
-    private static YamlNode? OwnNetwork(WrittenSet set) => set.Surroundings.Find(WorldFormat.Network.Key);
+    private static YamlNode? OwnNetwork(WrittenSet set) => set.Surroundings.Find(ModelFormat.Network.Key);
 
     private YamlScalar[] TwinRegions(WrittenSet set) => [.. text.Liars
-        .Concat(Troubles.Of(text, profile, set, layers.Variants).Liars)
+        .Concat(InjectedFaults.Of(text, profile, set, layers.Variants).Liars)
         .Select(one => one.TwinRegion).OfType<YamlScalar>()];
 
     private (WrittenNetwork Text, RttMatrix Matrix) NetworkOf(WrittenSet set)
     {
         string key = FlowText.Of(Yaml.List(OwnNetwork(set)));
         if (networks.TryGetValue(key, out var known)) return known;
-        WrittenNetwork network = layers.Read(NetworkFormat.Section, WorldFormat.Network, OwnNetwork(set));
+        WrittenNetwork network = layers.Read(NetworkFormat.Section, ModelFormat.Network, OwnNetwork(set));
         return networks[key] = (network, Population.MatrixOf(network, files));
     }
 
@@ -107,7 +107,7 @@ internal sealed class SetResolver
     {
         YamlMapping lists = new ListEdits(written, layers.Variants).InSections(layers.Inherited);
         WrittenSet set = lists.Entries is [] ? written : written.Overridden(lists);
-        EpochPlan epoch = layers.Read(EpochFormat.Section, WorldFormat.Epoch, set.Epoch) with
+        EpochPlan epoch = layers.Read(EpochFormat.Section, ModelFormat.Epoch, set.Epoch) with
         {
             State = set.State is { } own ? StateFormat.Shape.Read(own) : text.State,
         };
@@ -123,8 +123,8 @@ internal sealed class SetResolver
             Processing = set.Processing is null ? null : layers.Processing(set.Processing),
             Upgrade = set.Upgrade is null ? null : layers.Upgrade(set.Upgrade),
             Pipeline = set.Pipeline is null ? null
-                : layers.Read(PipelineFormat.Section, WorldFormat.Pipeline, set.Pipeline),
-            Troubles = Troubles.AreIn(set.Surroundings) ? Troubles.Of(text, profile, set, layers.Variants) : null,
+                : layers.Read(PipelineFormat.Section, ModelFormat.Pipeline, set.Pipeline),
+            Troubles = InjectedFaults.AreIn(set.Surroundings) ? InjectedFaults.Of(text, profile, set, layers.Variants) : null,
             Written = written,
             EditedLists = lists,
             Inherited = layers.Inherited,

@@ -55,7 +55,7 @@ internal static class SetValues
 
     /// <summary>Whether a mapping is one value, such as a distribution or a node selector.</summary>
     private static bool IsOneValue(string path) => KeyPath.FieldAt(SetFormat.Section, path) is { } field
-        && (field.Key is "of" || field.Shape is Shape<Quantiles>);
+        && (field.Key is "of" || field.Shape is YamlShape<Quantiles>);
 
     /// <summary>The written value, or the word that turns its section on or off, or else the default; null if
     /// that is no fixed value.</summary>
@@ -77,7 +77,7 @@ internal static class SetValues
             node = (node as YamlMapping)?.Find(steps[depth - 1]) is { IsNull: false } value ? value : null;
             if (node is null && field?.Default is { } usual && (depth == steps.Length || usual is Field.None))
                 return usual;
-            if (node is YamlScalar word && depth < steps.Length && !Nearest.IsSame(word.Text, field?.OnWord ?? ""))
+            if (node is YamlScalar word && depth < steps.Length && !Suggestions.IsSame(word.Text, field?.OnWord ?? ""))
                 return word.Text;
         }
 

@@ -92,7 +92,7 @@ internal static class SimulatedLevels
     {
         if (!IsOfKey(level, "share") || set is null) return null;
         EntryKey? key = InputList.Called(level.Factor)!.Entry;
-        WrittenChoice? choice = key is null ? set.Troubles?.Outages?.Of : ChoiceOf(key, scenario, set);
+        WrittenSelector? choice = key is null ? set.Troubles?.Outages?.Of : ChoiceOf(key, scenario, set);
         if (choice is null) return null;
         bool isByzantine = key?.Root == OverrideLayer.Liars && key.Steps[1].Field == key.Kind;
         if (NodeSelection.ShareOf(choice, scenario.In(set), isByzantine) is not { } nodes) return null;
@@ -100,13 +100,13 @@ internal static class SimulatedLevels
     }
 
     /// <summary>The swept selector, which has the position of its level; null if its candidates are unknown.</summary>
-    private static WrittenChoice? ChoiceOf(EntryKey key, Scenario scenario, ParameterSet set)
+    private static WrittenSelector? ChoiceOf(EntryKey key, Scenario scenario, ParameterSet set)
     {
-        Place? at = set.Written?.Surroundings.Find(key.Path)?.At;
-        WrittenChoice[] swept =
+        SourcePosition? at = set.Written?.Surroundings.Find(key.Path)?.At;
+        WrittenSelector[] swept =
             [.. Selectors.In(scenario.In(set)).Where(one => one.At == at).DistinctBy(one => one.Content)];
         if (!key.IsSize || swept is not [var choice]) return null;
         // Other lists may draw only among some roles, or among the nodes that earlier entries have left.
-        return key.IsOfTrouble || (choice.Role is not null && key.Root != WorldFormat.Protocol) ? choice : null;
+        return key.IsOfTrouble || (choice.Role is not null && key.Root != ModelFormat.Protocol) ? choice : null;
     }
 }

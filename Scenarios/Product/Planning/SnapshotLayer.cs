@@ -12,7 +12,7 @@ internal sealed class SnapshotLayer
 {
     private readonly ProtocolSnapshot snapshot;
     private readonly Profile original;
-    private readonly Place at;
+    private readonly SourcePosition at;
     private readonly YamlMapping own;
     private readonly List<string> read = [];
     private readonly List<string> assumed = [];
@@ -24,7 +24,7 @@ internal sealed class SnapshotLayer
     /// <param name="scenario">The scenario's own sections, if there is a scenario.</param>
     /// <param name="takesMembers">False if the command has its own node list.</param>
     public SnapshotLayer(
-        ProtocolSnapshot snapshot, Profile profile, Place at, YamlMapping? scenario = null, bool takesMembers = true)
+        ProtocolSnapshot snapshot, Profile profile, SourcePosition at, YamlMapping? scenario = null, bool takesMembers = true)
     {
         (this.snapshot, original, Profile, this.at) = (snapshot, profile, profile, at);
         own = scenario ?? new YamlMapping(at, []);
@@ -93,9 +93,9 @@ internal sealed class SnapshotLayer
             ("extension length", "views", snapshot.ExtensionViews),
         ];
         ulong?[] before = LengthsOf(original.World);
-        Override(WorldFormat.Epoch, Yaml.Mapping(("views", epoch.Timing.Views),
+        Override(ModelFormat.Epoch, Yaml.Mapping(("views", epoch.Timing.Views),
             ("target-duration", FormattableString.Invariant($"{epoch.Timing.TargetDurationSeconds}s"))));
-        Override(WorldFormat.Protocol, Yaml.Mapping(
+        Override(ModelFormat.Protocol, Yaml.Mapping(
             ("staking-views", epoch.StakingViews), ("dkg-phase-views", epoch.DkgPhaseViews),
             ("safety-threshold", snapshot.SafetyThreshold), ("extension-views", snapshot.ExtensionViews)));
         ulong?[] used = LengthsOf(Profile.World, own);
@@ -134,23 +134,23 @@ internal sealed class SnapshotLayer
 
         string members = ByRole(snapshot.Active);
         read.Add($"members {members}");
-        WrittenNodes? usual = Section(NodesFormat.Shape, WorldFormat.Nodes, original.World);
+        WrittenNodes? usual = Section(NodesFormat.Shape, ModelFormat.Nodes, original.World);
         if (usual?.List is { } list)
         {
             assumed.Add($"the members in {list.Text} instead of the snapshot's");
             return;
         }
 
-        bool hasOwn = own.Find(WorldFormat.Nodes.Key) is not null;
-        if (!hasOwn && snapshot.Clusters is { } clusters && original.World.Find(WorldFormat.Pipeline.Key) is not null)
+        bool hasOwn = own.Find(ModelFormat.Nodes.Key) is not null;
+        if (!hasOwn && snapshot.Clusters is { } clusters && original.World.Find(ModelFormat.Pipeline.Key) is not null)
         {
-            Override(WorldFormat.Pipeline, Yaml.Mapping(("clusters", Clusters = clusters)));
+            Override(ModelFormat.Pipeline, Yaml.Mapping(("clusters", Clusters = clusters)));
             read.Add(Words.Count(clusters, "cluster"));
         }
 
         Dictionary<Role, int> counts =
             NodesFormat.Roles.ToDictionary(role => role.Role, role => snapshot.Active(role.Role));
-        PipelineSpec? pipeline = Section(PipelineFormat.Section, WorldFormat.Pipeline, Profile.World, own)?.Spec;
+        PipelineSpec? pipeline = Section(PipelineFormat.Section, ModelFormat.Pipeline, Profile.World, own)?.Spec;
         foreach ((Role role, int least, _) in pipeline is null ? [] : MemberRules.Needs(pipeline))
         {
             if (counts[role] >= least) continue;
@@ -160,8 +160,8 @@ internal sealed class SnapshotLayer
         }
 
         Nodes = Yaml.Mapping([.. NodesFormat.Roles.Select(role => (role.Name, counts[role.Role]))]);
-        Override(WorldFormat.Nodes, Nodes);
-        if (hasOwn) Compare(Section(NodesFormat.Shape, WorldFormat.Nodes, Profile.World, own), members);
+        Override(ModelFormat.Nodes, Nodes);
+        if (hasOwn) Compare(Section(NodesFormat.Shape, ModelFormat.Nodes, Profile.World, own), members);
         else if (usual is not null && ByRole(usual) != members)
             conflicts.Add($"members {members} vs {ByRole(usual)}");
         if (!hasOwn && snapshot.Members.Where(member => member is { Role: Role.Consensus, IsActive: true })
@@ -187,8 +187,8 @@ internal sealed class SnapshotLayer
 
     private ulong?[] LengthsOf(params YamlMapping[] layers)
     {
-        EpochPlan? epoch = Section(EpochFormat.Section, WorldFormat.Epoch, layers);
-        ProtocolSpec? protocol = Section(ProtocolFormat.Section, WorldFormat.Protocol, layers)?.Spec;
+        EpochPlan? epoch = Section(EpochFormat.Section, ModelFormat.Epoch, layers);
+        ProtocolSpec? protocol = Section(ProtocolFormat.Section, ModelFormat.Protocol, layers)?.Spec;
         return
         [
             epoch?.Views, (ulong?)epoch?.TargetSeconds, protocol?.StakingViews, protocol?.DkgPhaseViews,
@@ -198,7 +198,7 @@ internal sealed class SnapshotLayer
 
     /// <summary>Reads a section from merged layers; null if absent or incomplete. The error is reported later, where
     /// the section is used.</summary>
-    private T? Section<T>(Shape<T> shape, Field field, params YamlMapping[] layers)
+    private T? Section<T>(YamlShape<T> shape, Field field, params YamlMapping[] layers)
         where T : class
     {
         try

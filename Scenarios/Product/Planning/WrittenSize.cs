@@ -24,7 +24,7 @@ internal static class WrittenSize
     public static void Refuse(YamlNode file, int leastSeeds, IReadOnlyList<string> others, Selection? reported = null,
         long? memory = null, int? seedCount = null)
     {
-        ILookup<string, string?> variants = others.Select(OtherWorlds.Parts).Where(other => other.World is not null)
+        ILookup<string, string?> variants = others.Select(ScenarioVariants.Parts).Where(other => other.World is not null)
             .ToLookup(other => other.Scenario, other => other.World);
         decimal runs = 0, sets = 0;
         // Cap the count: the parser rejects more scenarios anyway, and YAML aliases can make each large.
@@ -50,7 +50,7 @@ internal static class WrittenSize
         string[] named = [.. conditions.Select(one => Scalars.Called(TextOf(Find(one, "name"))))
             .Concat(Under(scenario, "challenge").Select(TextOf)).Concat(asked.OfType<string>())
             .Distinct()];
-        long variants = named.Count(name => name.Contains('=') && Scenario.ConditionOf(name) is JudgedThere.Calm);
+        long variants = named.Count(name => name.Contains('=') && Scenario.ConditionOf(name) is VariantComparison.Calm);
         long combined = variants * conditions.Count(one => Find(one, "chance") is { SaysNothing: false });
         // A combination may also be named itself.
         return 1 + named.Length + Math.Max(0, combined - named.Count(name => name.Contains(',')));

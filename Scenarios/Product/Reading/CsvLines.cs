@@ -15,13 +15,13 @@ internal sealed class CsvLines(InputFile file, char separator, List<YamlScalar>?
 
     private readonly string text = file.Text;
     private int at;
-    private Place place = new(file.Name, 1, 1);
+    private SourcePosition place = new(file.Name, 1, 1);
 
-    public IEnumerable<(Place, List<YamlScalar>)> Read()
+    public IEnumerable<(SourcePosition, List<YamlScalar>)> Read()
     {
         for (CsvParser parser = OpenRest(); parser.Read();)
         {
-            (Place start, int end) = (place, at + parser.RawRecord.Length);
+            (SourcePosition start, int end) = (place, at + parser.RawRecord.Length);
             List<YamlScalar> row = [];
             while (row.Count < parser.Count && (row.Count == 0 || place.Column > 1))
                 row.Add(ReadCell(parser[row.Count], row is [{ IsQuoted: false, Text: ['#', ..] }, ..]));
@@ -46,7 +46,7 @@ internal sealed class CsvLines(InputFile file, char separator, List<YamlScalar>?
         int end = EndOf(at, separator);
         for (int inner = value.AsSpan().CountAny(separator, '\n'); inner > 0; inner--) end = EndOf(end + 1, separator);
         string written = text[at..end].TrimStart(Padding);
-        Place start = place with { Column = place.Column + end - at - written.Length };
+        SourcePosition start = place with { Column = place.Column + end - at - written.Length };
         if (written is not ['"', ..]) return Unquoted(start, written, end);
         bool isBroken = written.Contains('\n');
         if (isInComment && isBroken) return Unquoted(start, written[..written.IndexOf('\n')], EndOf(at, '\n'));
@@ -62,13 +62,13 @@ internal sealed class CsvLines(InputFile file, char separator, List<YamlScalar>?
             : "this quoted cell contains a quote; write each inner quote twice");
     }
 
-    private YamlScalar Quoted(Place start, string value, int end)
+    private YamlScalar Quoted(SourcePosition start, string value, int end)
     {
         MovePast(end);
         return new YamlScalar(start, Regex.Replace(value, @"\s+", " ").Trim(), IsQuoted: true);
     }
 
-    private YamlScalar Unquoted(Place start, string written, int end)
+    private YamlScalar Unquoted(SourcePosition start, string written, int end)
     {
         MovePast(end);
         int comment = written.IndexOf(" # ", StringComparison.Ordinal);
@@ -88,7 +88,7 @@ internal sealed class CsvLines(InputFile file, char separator, List<YamlScalar>?
     {
         ReadOnlySpan<char> passed = text.AsSpan(at..Math.Min(end + 1, text.Length));
         int last = passed.LastIndexOf('\n');
-        place = new Place(file.Name, place.Line + passed.Count('\n'),
+        place = new SourcePosition(file.Name, place.Line + passed.Count('\n'),
             last < 0 ? place.Column + passed.Length : passed.Length - last);
         at += passed.Length;
     }

@@ -41,7 +41,7 @@ internal sealed class JsonRows(TableRows rows)
     {
         Dictionary<string, int> columns = [];
         List<YamlScalar> header = [];
-        List<(List<YamlScalar> Row, Place At)> table = [];
+        List<(List<YamlScalar> Row, SourcePosition At)> table = [];
         foreach (YamlMapping record in records)
         {
             List<YamlScalar> row = [];
@@ -58,7 +58,7 @@ internal sealed class JsonRows(TableRows rows)
 
         if (header.Count == 0) return;
         rows.Add(header);
-        foreach ((List<YamlScalar> row, Place at) in table)
+        foreach ((List<YamlScalar> row, SourcePosition at) in table)
         {
             if (row.Count > 0) rows.Add(row);
             else rows.AddGap(at);

@@ -11,7 +11,7 @@ internal static class KeyPath
             .SelectMany(value => value.Each));
 
     /// <summary>The field at a path below a section; null if there is none.</summary>
-    public static Field? FieldAt(Shape section, string path)
+    public static Field? FieldAt(YamlShape section, string path)
     {
         Field? field = null;
         foreach (string key in path.Split('.'))
@@ -24,6 +24,6 @@ internal static class KeyPath
     }
 
     /// <summary>The keys that a value may have, in any of its forms or list entries.</summary>
-    public static IEnumerable<Field> FieldsIn(Shape shape) =>
+    public static IEnumerable<Field> FieldsIn(YamlShape shape) =>
         shape.Fields.Count > 0 ? shape.Fields : shape.Inner.SelectMany(FieldsIn);
 }

@@ -19,7 +19,7 @@ internal static class Spellings
     /// <summary>What separates the ends of a range of whole numbers.</summary>
     public const string Dash = @" *(?:-|\.{2,}| to ) *";
 
-    /// <summary>What <see cref="Nearest.Same"/> ignores.</summary>
+    /// <summary>What <see cref="Suggestions.Same"/> ignores.</summary>
     private const string Punctuation = @"[\W_]*";
 
     /// <summary>Matches any text that <see cref="Keyboard.Typed"/> rewrites, which only the parser can judge.</summary>

@@ -7,7 +7,7 @@ internal sealed class TableRows(int mostColumns)
     public List<IReadOnlyList<YamlScalar>> All { get; } = [];
 
     /// <inheritdoc cref="TableText.Gaps"/>
-    public List<(int Before, Place At)> Gaps { get; } = [];
+    public List<(int Before, SourcePosition At)> Gaps { get; } = [];
 
     public void Add(List<YamlScalar> row)
     {
@@ -16,7 +16,7 @@ internal sealed class TableRows(int mostColumns)
     }
 
     /// <summary>Records an empty row, unless it follows another.</summary>
-    public void AddGap(Place at)
+    public void AddGap(SourcePosition at)
     {
         if (Gaps is not [.., var last] || last.Before < All.Count) Gaps.Add((All.Count, at));
     }

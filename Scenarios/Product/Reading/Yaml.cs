@@ -5,7 +5,7 @@ namespace FlowSim.Scenarios.Reading;
 /// sequence leave their key or entry out.</remarks>
 internal static class Yaml
 {
-    private static readonly Place Nowhere = new("flowsim", 1, 1);
+    private static readonly SourcePosition Nowhere = new("flowsim", 1, 1);
 
     public static YamlScalar Word(string text) => new(Nowhere, text, false);
 
@@ -21,7 +21,7 @@ internal static class Yaml
     /// <summary>
     /// Converts a value to YAML nodes that all have the given source position, so that errors point there.
     /// </summary>
-    public static YamlNode? At(Place at, object? value) => NodeOf(value) switch
+    public static YamlNode? At(SourcePosition at, object? value) => NodeOf(value) switch
     {
         YamlScalar scalar => new YamlScalar(at, scalar.Text, scalar.IsQuoted),
         YamlList list => new YamlList(at, [.. list.Items.Select(item => At(at, item)!)]),

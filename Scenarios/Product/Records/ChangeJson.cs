@@ -24,7 +24,7 @@ internal static class ChangeJson
     private static JsonArray Row(PhaseValues one) =>
         new((int)one.Measure, Row(one.Before), Row(one.During), Row(one.Peak), Row(one.After));
 
-    private static JsonArray? Row(Bounded? mean) => mean is { } known ? new(known.Value, (int)known.Bound) : null;
+    private static JsonArray? Row(CensoredValue? mean) => mean is { } known ? new(known.Value, (int)known.Bound) : null;
 
     private static JsonArray Row(MeasureCurve curve) =>
         new((int)curve.Measure, new JsonArray([.. curve.Thousandths.Select(point => (JsonNode?)point)]));
@@ -35,8 +35,8 @@ internal static class ChangeJson
     private static PhaseValues ValuesOf(JsonElement row) =>
         new((ChangeMeasure)row[0].GetInt32(), MeanOf(row[1]), MeanOf(row[2]), MeanOf(row[3]), MeanOf(row[4]));
 
-    private static Bounded? MeanOf(JsonElement row) =>
-        IsNull(row) ? null : new Bounded(row[0].GetDouble(), (Bound)row[1].GetByte());
+    private static CensoredValue? MeanOf(JsonElement row) =>
+        IsNull(row) ? null : new CensoredValue(row[0].GetDouble(), (CensoringKind)row[1].GetByte());
 
     private static MeasureCurve CurveOf(JsonElement row) => new((ChangeMeasure)row[0].GetInt32(),
         [.. row[1].EnumerateArray().Select(point => IsNull(point) ? (int?)null : point.GetInt32())]);

@@ -78,7 +78,7 @@ internal static class HealthJson
             ShortStalls = List(ShortStalls, StallOf),
             Waits = List(Waits, row => new OperatorWait(Named<StalledStage>(row[0]), Named<WaitKind>(row[1]),
                 Named<WaitEffect>(row[2]), Time(row[3]), Time(row[4]))),
-            Fallback = Member(Fallback) is { } time ? new Bounded(time[0].GetDouble(), Named<Bound>(time[1])) : null,
+            Fallback = Member(Fallback) is { } time ? new CensoredValue(time[0].GetDouble(), Named<CensoringKind>(time[1])) : null,
             UnsealedShare = Member(Unsealed)?.GetDouble(),
             LateShare = Member(Late)?.GetDouble(),
             Crashes = List(Crashes, row =>

@@ -10,7 +10,7 @@ internal static class LoadJson
         one.Offered, one.Capacity, one.Unit.ToString(), one.BacklogSeconds, one.PerChunk.Tick, one.PerChunk.Data,
         one.PerChunk.Work);
 
-    public static JsonArray Of(LoadCourse load) => new(load.PeakRate, load.Transactions, load.Seconds,
+    public static JsonArray Of(LoadTimeline load) => new(load.PeakRate, load.Transactions, load.Seconds,
         new JsonArray([.. load.Lags.Select(lag => (JsonNode)lag)]), new JsonArray([.. load.Steps.Select(Row)]),
         load.PeakSeconds);
 
@@ -22,7 +22,7 @@ internal static class LoadJson
         PerChunk = new WorkerTime(row[7].GetDouble(), row[8].GetDouble(), row[9].GetDouble()),
     };
 
-    public static LoadCourse CourseOf(JsonElement row) => new(row[0].GetDouble(), row[1].GetInt64(), row[2].GetInt32(),
+    public static LoadTimeline CourseOf(JsonElement row) => new(row[0].GetDouble(), row[1].GetInt64(), row[2].GetInt32(),
         [.. row[3].EnumerateArray().Select(lag => lag.GetInt32())], [.. row[4].EnumerateArray().Select(PeriodOf)])
     {
         PeakSeconds = row[5].GetDouble(),

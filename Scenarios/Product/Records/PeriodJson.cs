@@ -37,7 +37,7 @@ internal static class PeriodJson
     private static MetricValue ValueOf(JsonElement row)
     {
         string name = row[0].GetString()!;
-        return new(PeriodMetrics.Find(name)?.Metric.Name ?? name, row[1].GetDouble(), (Bound)row[2].GetByte());
+        return new(PeriodMetrics.Find(name)?.Metric.Name ?? name, row[1].GetDouble(), (CensoringKind)row[2].GetByte());
     }
 
     private static SimTime? TimeOf(JsonElement value) =>

@@ -140,7 +140,7 @@ internal sealed class RunJson
     private static JsonElement? Element(JsonNode? node) =>
         node is null ? null : JsonSerializer.SerializeToElement(node, RecordJson.Default.JsonNode);
 
-    private static JsonNode? Figure(MetricValue value) => value.Bound == Bound.None ? Real(value.Value)
+    private static JsonNode? Figure(MetricValue value) => value.Bound == CensoringKind.None ? Real(value.Value)
         : new JsonObject { [JsonNamingPolicy.CamelCase.ConvertName(value.Bound.ToString())] = Real(value.Value) };
 
     private static MetricValue Figure(JsonProperty metric)
@@ -149,7 +149,7 @@ internal sealed class RunJson
         string name = string.Intern(metric.Name);
         if (metric.Value.ValueKind != JsonValueKind.Object) return new MetricValue(name, Real(metric.Value));
         JsonProperty bound = metric.Value.EnumerateObject().Single();
-        return new MetricValue(name, Real(bound.Value), Enum.Parse<Bound>(bound.Name, ignoreCase: true));
+        return new MetricValue(name, Real(bound.Value), Enum.Parse<CensoringKind>(bound.Name, ignoreCase: true));
     }
 }
 

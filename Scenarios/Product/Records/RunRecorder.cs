@@ -23,7 +23,7 @@ internal sealed class RunRecorder(string id, RunSpec spec, ulong warmupViews)
     /// <param name="probes">Additional probes.</param>
     /// <param name="seams">Injection points, such as the event queue.</param>
     public RunRecord Simulate(
-        RunKey key, bool isWatched, IReadOnlyList<IProbe> probes, Seams seams, CancellationToken cancel)
+        RunKey key, bool isWatched, IReadOnlyList<IProbe> probes, TestHooks seams, CancellationToken cancel)
     {
         var observer = new RunObserver(key, spec, warmupViews) { Cancel = cancel };
         IReadOnlyList<IProbe> oracles = isWatched ? OracleCatalogue.All(spec) : [];

@@ -106,14 +106,14 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
 
     /// <summary>Whether a file that has the scenario has it as it was planned, apart from what is not read.</summary>
     public bool IsOf(ScenarioFile file) => TextOf(file.Files.Root, Name)
-            == TextOf(Closure.Unpack(Files).Root, Name)
+            == TextOf(SourceFiles.Unpack(Files).Root, Name)
         && file.Files.Pack().Included.All(one => !Files.Included.TryGetValue(one.Key, out byte[]? stored)
             || stored.SequenceEqual(one.Value) || stored.SequenceEqual(file.Files.Excerpt(one.Key, Name)));
 
     /// <summary>The scenario with its conditions and challenges, as it was planned.</summary>
     public ScenarioFile Load()
     {
-        var file = ScenarioFile.ParseUnscreened(Closure.Unpack(Files), [], only: Name);
+        var file = ScenarioFile.ParseUnscreened(SourceFiles.Unpack(Files), [], only: Name);
         return file with
         {
             Scenarios = [.. file.Scenarios.Select(one => Designs.GetValueOrDefault(one.Name)?.Over(one) ?? one)],

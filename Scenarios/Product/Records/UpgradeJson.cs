@@ -60,7 +60,7 @@ internal static class UpgradeJson
         };
     }
 
-    public static JsonObject? Of(UpgradeCourse? course) => course is null ? null : new JsonObject(
+    public static JsonObject? Of(UpgradeTimeline? course) => course is null ? null : new JsonObject(
         course.Layers.Select(layer => KeyValuePair.Create(layer.Name,
             (JsonNode?)new JsonArray(Times(layer.Standstills), Times(layer.Outages)))).Prepend(
         KeyValuePair.Create(Changes, (JsonNode?)new JsonArray([.. course.Changes.Select(change => new JsonArray(
@@ -70,11 +70,11 @@ internal static class UpgradeJson
     /// <summary>Decodes an upgrade timeline.</summary>
     /// <param name="course">Rule changes, and stalls and outages per layer.</param>
     /// <param name="end">When the run ended.</param>
-    public static UpgradeCourse? Course(JsonElement? course, SimTime end) => course is not { } known ? null : new(end,
+    public static UpgradeTimeline? Course(JsonElement? course, SimTime end) => course is not { } known ? null : new(end,
         [.. known.GetProperty(Changes).EnumerateArray().Select(change => new RuleChange(change[0].GetString()!,
             (ulong?)Whole(change[1]), Time(change[2]), Time(change[3]), Time(change[4])))],
         [.. known.EnumerateObject().Where(part => !part.NameEquals(Changes)).Select(layer =>
-            new LayerCourse(layer.Name, Outages(layer.Value[0]), Outages(layer.Value[1])))]);
+            new StageTimeline(layer.Name, Outages(layer.Value[0]), Outages(layer.Value[1])))]);
 
     private static JsonArray Times(IReadOnlyList<Outage> outages) => new([.. outages.SelectMany(outage =>
         (JsonNode?[])[outage.From.Nanoseconds, outage.Until?.Nanoseconds])]);

@@ -10,7 +10,7 @@ internal sealed class CachedRuns(RecordStore store, RunOptions options, Progress
     /// <summary>CPU time of the worker processes.</summary>
     public TimeSpan WorkerCpu { get; private set; }
 
-    /// <inheritdoc cref="Execution.Between"/>
+    /// <inheritdoc cref="ParallelRunner.Between"/>
     public Action? Between { get; init; }
 
     public RunRecord? Find(PlannedRun run) => store.Find(run);
@@ -18,7 +18,7 @@ internal sealed class CachedRuns(RecordStore store, RunOptions options, Progress
     public void Simulate(
         ScenarioFile file, IReadOnlyList<PlannedRun> runs, Action<FinishedRun> finished, CancellationToken cancel)
     {
-        Execution execution = new(store, file, options.Workers, options.IsFresh, options.IsWatched, options.Engine)
+        ParallelRunner execution = new(store, file, options.Workers, options.IsFresh, options.IsWatched, options.Engine)
         {
             Between = Between,
         };

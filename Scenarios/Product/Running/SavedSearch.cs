@@ -27,7 +27,7 @@ internal sealed record SavedSearch(
 
     /// <summary>
     /// The run ids used by the current <c>tune</c> search. None is missed, as all its stages use
-    /// <see cref="Execution"/>.
+    /// <see cref="ParallelRunner"/>.
     /// </summary>
     private static readonly AsyncLocal<HashSet<string>?> Used = new();
 
@@ -110,8 +110,8 @@ internal sealed record SavedSearch(
         + CommandHint.Options(new Selection(scenario.Name, null, null) { Seeds = file.SeedCount }, results);
 
     /// <summary>Loads the cached runs of the proposed and original parameter sets.</summary>
-    public OnRecord In(RecordStore store) =>
-        OnRecord.LoadWithVariants(Proposals.Scenarios[0], Proposals.Scenarios.Skip(1), Runs, store.Find,
+    public ScenarioRuns In(RecordStore store) =>
+        ScenarioRuns.LoadWithVariants(Proposals.Scenarios[0], Proposals.Scenarios.Skip(1), Runs, store.Find,
             [.. FinishedRun.Violations(Runs, store)], null);
 
     /// <summary>The file's first line: format and input hash. The hash ignores comments and other scenarios.</summary>

@@ -52,7 +52,7 @@ internal sealed record WorstRun(PlannedRun Run, string Choice = "")
         // With a set and a seed, the scenario's name selects one run. Otherwise, it includes its conditions.
         IReadOnlyList<PlannedRun> Selected(IReadOnlyList<PlannedRun> plan) => asked is { Set: not null, Seed: not null }
             ? asked.Of(plan)
-            : [.. asked.Of(plan), .. OtherWorlds.Of(asked.Of(plan), plan)];
+            : [.. asked.Of(plan), .. ScenarioVariants.Of(asked.Of(plan), plan)];
     }
 
     /// <summary>The worst of some runs. One without a record has failed, and has no story.</summary>

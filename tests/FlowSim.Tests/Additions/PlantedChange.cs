@@ -68,7 +68,7 @@ public sealed record PlantedChange(string Name, string File, string Line, string
         new("execution counts from when the client is told", "Analysis/Metrics/TransactionRecord.cs",
             "Execution = changed.Since - at;",
             "Execution = now - at;"),
-        new("one execution node is enough for execution to go on", "Analysis/Divergence/Layer.cs",
+        new("one execution node is enough for execution to go on", "Analysis/Divergence/StageProgress.cs",
             "Execution.Reach(second, at);",
             "Execution.Reach(first, at);"),
         new("who is early counts as back on schedule", "Analysis/Metrics/Recovery.cs",

@@ -10,9 +10,9 @@ public sealed class ExporterTests
     {
         string[] exporters = ["ReportFiles.cs", "FolderExporter.cs", "TerminalExporter.cs", "PageReport.cs",
             "ResultsFolder.cs"];
-        Type[] evaluators = [typeof(Evaluation), typeof(SetEvaluation), typeof(MapReport), typeof(GridReport)];
+        Type[] evaluators = [typeof(Evaluator), typeof(SetEvaluation), typeof(MapReport), typeof(GridReport)];
         bool Evaluates(MemberInfo member) => evaluators.Contains(member.DeclaringType)
-            || (member.DeclaringType == typeof(OnRecord) && member.Name is "get_Judged" or "get_Costs");
+            || (member.DeclaringType == typeof(ScenarioRuns) && member.Name is "get_Judged" or "get_Costs");
         Assert.That(Uses(file => Path.GetFileName(file) is "RunCommand.cs", Evaluates), Is.Not.Empty);
         Assert.That(Uses(file => exporters.Contains(Path.GetFileName(file)), Evaluates), Is.Empty);
     }

@@ -55,7 +55,7 @@ public sealed class FirstScreenTests
     [Test]
     public async Task The_tables_and_lists_are_those_of_the_composer()
     {
-        Statement said = ResultText.Of(ResultOf("divergence"));
+        ComposedAnswer said = ResultText.Of(ResultOf("divergence"));
         (AnswerParts parts, KeyTable problems) = (said.Parts, said.Parts.Problems!);
         await using OpenReport report = await Open("divergence");
         Assert.That(await report.Lines("#answer"), Is.EqualTo(parts.Answer));

@@ -245,7 +245,7 @@ public sealed class RunTabTests
             // A node changes its state in each of the first views.
             if (view < 7_500)
                 course.Events.Add(new TimelineEvent(StepSeries.Time(800 * view + random.Next(800)),
-                    view / 409 % 2 == 0 ? LandmarkKind.Started : LandmarkKind.Stopped, (int)(view % 409), 0, 0));
+                    view / 409 % 2 == 0 ? TimelineEventKind.Started : TimelineEventKind.Stopped, (int)(view % 409), 0, 0));
         }
 
         Measurement run = new(new RunKey("tiny", "base", 1), [], new DurationHistogram(), new ViewSeries(1, []));
@@ -295,7 +295,7 @@ public sealed class RunTabTests
     }
 
     private static byte[] PageOf(PlayedRun run) => SomePage.Of(
-        [SomePage.WithOnly("tiny", Software.Of([run], [run.Run.Key.Set], ["set"], set => [set]))]);
+        [SomePage.WithOnly("tiny", ReplayChart.Of([run], [run.Run.Key.Set], ["set"], set => [set]))]);
 
     private async Task<OpenReport> Open(Tiny tiny, bool hasAxe = false)
     {

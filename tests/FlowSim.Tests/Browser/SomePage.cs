@@ -35,7 +35,7 @@ internal static class SomePage
     ];
 
     /// <summary>A scenario with one picture and an empty answer.</summary>
-    public static PageScenario WithOnly(string name, Panel picture) => new(name, Hostile, [], Repeat, [picture], null)
+    public static PageScenario WithOnly(string name, Chart picture) => new(name, Hostile, [], Repeat, [picture], null)
     {
         Parts = new PageAnswer([], [], null, null, [], [], []),
         Codes = [],
@@ -50,7 +50,7 @@ internal static class SomePage
             !isOfCheck ? null : new PageNews("Night of 2026-12-24: 10 of 30 runs are not as in some.baseline", true)
             {
                 Changes = [.. Enumerable.Range(1, 5).Select(line => $"some, set late: change {line} {Hostile}")],
-                Pictures = [new TwoNights(Hostile, ViewTimes.Mean, [0.8, 0.9], [1.1, 1.1, 1.3])],
+                Pictures = [new BeforeAfterChart(Hostile, ViewTimes.Mean, [0.8, 0.9], [1.1, 1.1, 1.3])],
                 Opens = scenarios[^1].Name,
             });
         return page.ToArray();
@@ -60,9 +60,9 @@ internal static class SomePage
     {
         Measurement[] runs = [.. sets.SelectMany((set, k) =>
             Enumerable.Range(1, 10).Select(seed => Run(set, (ulong)seed, 0.8 + 0.05 * k, views)))];
-        var judged = JudgedStudy.Of(runs,
+        var judged = StudyComparison.Of(runs,
             new Criteria(["tx-seal-p50"], new Dictionary<string, Margin>(StringComparer.Ordinal)));
-        return PageScenario.Of(Hostile, judged, runs, Costs.Of(costs, null),
+        return PageScenario.Of(Hostile, judged, runs, ConditionChart.Of(costs, null),
             new HashSet<string>(StringComparer.Ordinal), Repeat).With(SetEvaluation.Of(judged), judged);
     }
 
@@ -70,7 +70,7 @@ internal static class SomePage
     {
         Measurement[] calm = [.. Enumerable.Range(1, 10).Select(seed => Run("base", (ulong)seed, 0.8))];
         Measurement[] there = [.. Enumerable.Range(1, 10).Select(seed => Run("base", (ulong)seed, 0.9))];
-        return CostStudy.Of(new RunsThere(JudgedThere.Calm, calm), [new RunsThere("behind", there)],
+        return CostStudy.Of(new VariantRuns(VariantComparison.Calm, calm), [new VariantRuns("behind", there)],
             MetricCatalogue.Named(metric));
     }
 
@@ -96,7 +96,7 @@ internal static class SomePage
 
     /// <summary>So many nodes of each role get new software one after another. The first execution node is wrong,
     /// and all after the hundredth.</summary>
-    private static Software Upgraded(int nodes)
+    private static ReplayChart Upgraded(int nodes)
     {
         SimTime at = SimTime.FromSeconds(50);
         ProcessStart[] starts =
@@ -122,10 +122,10 @@ internal static class SomePage
             .. ((string[])["hcu", "rolling"]).Select(set => Run(set, 1, 0.8) with
             {
                 Starts = starts,
-                Upgrade = new UpgradeCourse(SimTime.FromSeconds(100), [new RuleChange(Hostile, 60, null, at, at)],
+                Upgrade = new UpgradeTimeline(SimTime.FromSeconds(100), [new RuleChange(Hostile, 60, null, at, at)],
                 [
-                    new LayerCourse("finality", [], []),
-                    new LayerCourse("execution", [new Outage(SimTime.FromSeconds(20), at)],
+                    new StageTimeline("finality", [], []),
+                    new StageTimeline("execution", [new Outage(SimTime.FromSeconds(20), at)],
                         [new Outage(SimTime.FromSeconds(20), null)]),
                 ]),
             }),

@@ -61,7 +61,7 @@ internal sealed record Trial(int? Code, string Says)
     private static bool IsMissed(Scenario scenario, IReadOnlyList<Measurement> measured)
     {
         SummaryTable.Of(Study.Of(measured)).WriteText(TextWriter.Null);
-        var judged = JudgedStudy.Of(measured, scenario.Criteria);
+        var judged = StudyComparison.Of(measured, scenario.Criteria);
         CompareTable.Of(judged, _ => true).WriteText(TextWriter.Null);
         StackedTable.Of(judged, _ => true).WriteText(TextWriter.Null);
         CompareCsv.Write(TextWriter.Null, judged);
@@ -81,7 +81,7 @@ internal sealed record Trial(int? Code, string Says)
             Spec = run.Spec with { Stop = stop with { Time = SimTime.Min(stop.Time, longest) } },
         };
         RunRecord record = RunWork.Simulate(
-            shorter, [.. OracleCatalogue.All(shorter.Spec), new Patience(enough)], Seams.Default, enough.Token);
+            shorter, [.. OracleCatalogue.All(shorter.Spec), new Patience(enough)], TestHooks.Default, enough.Token);
         return RecordText.Read(RecordText.Write(record), run.Key).Measurement;
     }
 

@@ -4,7 +4,7 @@ namespace FlowSim.Tests.Generated;
 /// are the same on every platform.</summary>
 internal sealed class Choices(int number)
 {
-    private readonly Luck.Purpose luck = new Luck((ulong)number).For("generated scenario");
+    private readonly KeyedRandom.Purpose luck = new KeyedRandom((ulong)number).For("generated scenario");
     private ulong draws;
 
     /// <summary>A flow mapping of the entries that are not null.</summary>

@@ -29,15 +29,15 @@ public sealed class LongerRunTests
     public void A_steady_metric_agrees(string world)
     {
         Measurement[] runs = [.. Runs(world, 100, "once"), .. Runs(world, 200, "twice")];
-        Dictionary<string, Claim> claims = MeasuredRuns.Claims(runs);
+        Dictionary<string, VerdictKind> claims = MeasuredRuns.Claims(runs);
         using (Assert.EnterMultipleScope())
         {
             foreach (MetricDefinition metric in MetricCatalogue.All)
             {
                 bool isSteady = !metric.IsExtreme && Array.TrueForAll(runs, run =>
-                    run.Find(metric.Name) is null or { Bound: Bound.None });
+                    run.Find(metric.Name) is null or { Bound: CensoringKind.None });
                 if (!isSteady || metric == AskedAgain) continue;
-                Assert.That(claims[metric.Name], Is.Not.AnyOf(Claim.Better, Claim.Worse, Claim.Differs), metric.Name);
+                Assert.That(claims[metric.Name], Is.Not.AnyOf(VerdictKind.Better, VerdictKind.Worse, VerdictKind.Differs), metric.Name);
             }
         }
     }

@@ -13,16 +13,16 @@ internal static class MeasuredRuns
     }
 
     /// <summary>The median of a metric over the runs of a scenario text, or the bound that their ends left.</summary>
-    public static Bounded Median(string metric, string text)
+    public static CensoredValue Median(string metric, string text)
     {
         Estimate median = FlowSim.Analysis.Statistics.Median.Of(
-            [.. Of(text).Select(run => run.Find(metric)).OfType<Bounded>()], "s")!;
-        return new Bounded(median.Value, median.Bound);
+            [.. Of(text).Select(run => run.Find(metric)).OfType<CensoredValue>()], "s")!;
+        return new CensoredValue(median.Value, median.Bound);
     }
 
     /// <summary>The verdict on every metric of the last set, held against the first.</summary>
-    public static Dictionary<string, Claim> Claims(IReadOnlyList<Measurement> runs) =>
-        JudgedStudy.Of(runs, Criteria.Usual).Metrics
+    public static Dictionary<string, VerdictKind> Claims(IReadOnlyList<Measurement> runs) =>
+        StudyComparison.Of(runs, Criteria.Usual).Metrics
             .ToDictionary(metric => metric.Metric.Name, metric => metric.Others[^1].Claim, StringComparer.Ordinal);
 
     private static Measurement Of(PlannedRun run)

@@ -38,7 +38,7 @@ public sealed class SameWorldTests
         string twin = One.Replace("one", "twin", StringComparison.Ordinal);
         Measurement[] runs = MeasuredRuns.Of("format: 2\nscenarios:\n" + Text("tiny", "1..3", away, One + twin));
         Assert.That(MeasuredRuns.Claims(runs).Values.Distinct(),
-            Is.SubsetOf(new[] { Claim.Identical, Claim.NotMeasured }).And.Contains(Claim.Identical));
+            Is.SubsetOf(new[] { VerdictKind.Identical, VerdictKind.NotMeasured }).And.Contains(VerdictKind.Identical));
     }
 
     private static string Text(string name, string seeds, int away, string sets) => Scenario

@@ -59,9 +59,9 @@ public sealed class WorseWorldTests
             {
                 Measurement[] severe = [.. Runs(nodes, target, fault).Select(run =>
                     run with { Key = run.Key with { Set = name } })];
-                Dictionary<string, Claim> claims = MeasuredRuns.Claims([.. mild, .. severe]);
+                Dictionary<string, VerdictKind> claims = MeasuredRuns.Claims([.. mild, .. severe]);
                 foreach (MetricDefinition metric in Asked.Select(asked => asked.Metric).Concat(Counted))
-                    Assert.That(claims[metric.Name], Is.Not.EqualTo(Claim.Better), $"{name}: {metric.Name}");
+                    Assert.That(claims[metric.Name], Is.Not.EqualTo(VerdictKind.Better), $"{name}: {metric.Name}");
                 foreach (Limit asked in Asked)
                 {
                     Assert.That(IsMet(asked, severe) && !IsMet(asked, mild), Is.False, $"{name}: {asked.Text}");
@@ -100,7 +100,7 @@ public sealed class WorseWorldTests
     private static Limit JustMissed(MetricDefinition metric, Measurement[] runs)
     {
         IEnumerable<double> figures = runs.Select(run => run[metric.Name] ?? 0);
-        return metric.Criterion.Good == Good.Higher
+        return metric.Criterion.Good == PreferredDirection.Higher
             ? new Limit(metric, 1.01 * figures.Min(), null)
             : new Limit(metric, null, 0.99 * figures.Max());
     }

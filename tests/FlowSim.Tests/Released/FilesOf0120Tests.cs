@@ -97,7 +97,7 @@ public sealed class FilesOf0120Tests
     {
         using Release then = new(Studies);
         Assert.That(
-            Nights.RunsOf(then.PathOf($"{file}.baseline")).Select(run => $"{run.Key.Scenario},{run.Digest}"),
+            CheckSnapshots.RunsOf(then.PathOf($"{file}.baseline")).Select(run => $"{run.Key.Scenario},{run.Digest}"),
             Is.EquivalentTo(ScenariosOf(then, file).SelectMany(scenario =>
                 Column(then.PathOf($"results/{scenario}"), "runs.csv", "scenario", "digest"))).And.Not.Empty);
     }

@@ -26,7 +26,7 @@ public sealed class FilesOf050Tests
         string folder = Opened(then, "parts/results", Build050);
         Assert.That(GapsIn(folder, "patient"), Does.Not.Contain("scenario-file"));
         Assert.That(Column(Path.Combine(folder, "patient"), "runs.csv", "digest"), Is.EqualTo(
-            Nights.RunsOf(then.PathOf("nightly.baseline")).Where(run => run.Key.Scenario is "patient")
+            CheckSnapshots.RunsOf(then.PathOf("nightly.baseline")).Where(run => run.Key.Scenario is "patient")
                 .Select(run => run.Digest)).And.Length.EqualTo(2));
     }
 

@@ -16,7 +16,7 @@ public sealed class OlderRunsTests
             .Single(line => line.Contains("flowsim records"));
         Assert.That(then.Call(Example.Words(hint.Split("flowsim ")[1])).Code, Is.Zero);
         Assert.That(Names(then.PathOf($"un/results/by-{build}")), Is.EquivalentTo(
-            Nights.RunsOf(then.PathOf("un/nightly.baseline")).Where(run => !run.Is(WrongRun.Broken))
+            CheckSnapshots.RunsOf(then.PathOf("un/nightly.baseline")).Where(run => !run.Is(RunFailureCode.Broken))
                 .Select(run => $"{run.Key.Scenario},{run.Key.Set},{run.Key.Seed}")).And.Not.Empty);
     }
 
@@ -55,7 +55,7 @@ public sealed class OlderRunsTests
         Assert.That(error, Does.Not.Contain("the file has"));
         Assert.That(JsonNode.Parse(File.ReadAllText(then.PathOf("now/nightly/check.json")))!["runs"]!.AsArray()
                 .Select(run => $"{run!["scenario"]},{run["set"]},{run["seed"]},{run["before"]}"),
-            Is.EquivalentTo(Nights.RunsOf(then.PathOf("nightly.baseline"))
+            Is.EquivalentTo(CheckSnapshots.RunsOf(then.PathOf("nightly.baseline"))
                 .Select(run => $"{run.Key.Scenario},{run.Key.Set},{run.Key.Seed},{run.Digest}")).And.Not.Empty);
     }
 

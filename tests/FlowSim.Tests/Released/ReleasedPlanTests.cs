@@ -16,7 +16,7 @@ public sealed class ReleasedPlanTests
         (UInt128 Id, RunKey Key)[] released = [.. new NameFiles(then.PathOf("plans/results")).Of(build)];
         string[] variants = [.. released.Select(run => run.Key.Scenario).Distinct()];
         (UInt128 Id, RunKey Key)[] planned = StoredReading.Of(build, () => Directory.GetFiles(then.PathOf("plans"))
-            .SelectMany(path => Plan.Of(ScenarioFile.Of(new Closure(path), others: variants)))
+            .SelectMany(path => Plan.Of(ScenarioFile.Of(new SourceFiles(path), others: variants)))
             .Select(run => (RunId.Short(RunId.Recorded(build, run.Asked, isWatched: true)), run.Key)).ToArray());
         Assert.That(released, Has.Length.GreaterThan(500));
         Assert.That(released.Except(planned).Select(run => run.Key.Scenario).Distinct(), Is.Empty,

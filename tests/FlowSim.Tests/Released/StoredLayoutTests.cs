@@ -65,7 +65,7 @@ public sealed class StoredLayoutTests
         const string Older = """{"format":"flowsim-run/3","periods":[[],9,0,[],null,null,true,"a+b="]}""";
         byte[] newer = """{"format":"flowsim-run/5","periods":[[],9,0,[],null,null,"a+b=",null,[]]}"""u8.ToArray();
 
-        Assert.That(ChangedFigure.KnownToBoth(RecordMigration.MigrateText(Older), newer), Is.Empty);
+        Assert.That(ChangedRecordField.KnownToBoth(RecordMigration.MigrateText(Older), newer), Is.Empty);
     }
 
     [Test]
@@ -94,14 +94,14 @@ public sealed class StoredLayoutTests
         Baseline stored = BaselineText.Read(InputFile.Read(path, path, said => new ScenarioException(said)));
         using (StreamWriter text = new(path)) BaselineText.Write(text, stored);
 
-        Assert.That(Nights.RunsOf(path).Select(run => $"{run.Release}").Distinct(), Is.EqualTo([release]));
+        Assert.That(CheckSnapshots.RunsOf(path).Select(run => $"{run.Release}").Distinct(), Is.EqualTo([release]));
     }
 
     [Test]
     public void No_metric_counts_as_redefined_in_a_baseline_of_this_release()
     {
-        RunLine before = new(default, "", "", [], [], new Dictionary<string, Bounded> { ["off-schedule"] = 0 }, []);
-        RunLine now = before with { Figures = new Dictionary<string, Bounded>() };
+        BaselineRun before = new(default, "", "", [], [], new Dictionary<string, CensoredValue> { ["off-schedule"] = 0 }, []);
+        BaselineRun now = before with { Figures = new Dictionary<string, CensoredValue>() };
 
         Assert.That(RedefinedMetrics.Has("off-schedule", before, now), Is.False);
     }

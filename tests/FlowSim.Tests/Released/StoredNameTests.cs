@@ -20,7 +20,7 @@ public sealed class StoredNameTests
     /// <summary>The types whose cases are printed or stored by name.</summary>
     private static readonly (string Label, Type Base)[] Families =
     [
-        ("byzantine", typeof(Liar)), ("chart", typeof(Panel)), ("command", typeof(Order)),
+        ("byzantine", typeof(ByzantineBehaviour)), ("chart", typeof(Chart)), ("command", typeof(NodeCommand)),
         ("error", typeof(Exception)), ("invariant", typeof(Oracle)), ("job", typeof(Job)),
         ("notice", typeof(Notice)), ("service-event", typeof(ServiceEvent)),
     ];

@@ -88,7 +88,7 @@ public sealed class StoredRunsTests
         IReadOnlyList<PlannedRun> runs =
             StoredReading.Of("", () => Plan.Of(ScenarioFile.Load(then.PathOf($"{name}.yaml"))), new Version(0, 12, 0));
         Assert.That(runs.Select(run => (run.Key, Build.ShortOf(isThird ? run.AskedByAnyRelease.Last() : run.Asked))),
-            Is.EqualTo(Nights.RunsOf(then.PathOf($"{name}.baseline")).Select(run => (run.Key, run.Asked))));
+            Is.EqualTo(CheckSnapshots.RunsOf(then.PathOf($"{name}.baseline")).Select(run => (run.Key, run.Asked))));
     }
 
     [TestCase("a25a2a3a", 2, 8)]
@@ -198,7 +198,7 @@ public sealed class StoredRunsTests
         Assert.That(error, Does.Not.Match("(inputs in|removed from|added to) the file"));
         Assert.That(JsonNode.Parse(File.ReadAllText(then.PathOf($"now/{name}/check.json")))!["runs"]!.AsArray()
             .Select(run => (string?)run!["before"]), Is.EqualTo(
-            Nights.RunsOf(then.PathOf($"{name}.baseline")).Select(run => run.Digest)));
+            CheckSnapshots.RunsOf(then.PathOf($"{name}.baseline")).Select(run => run.Digest)));
     }
 
     /// <summary>A later build may plan an unchanged scenario differently, which gives its runs other ids.</summary>
@@ -208,7 +208,7 @@ public sealed class StoredRunsTests
         using Tiny tiny = new();
         tiny.Call("check", "--accept", "first", "--workers", "1");
         string baseline = Baseline.PathOf(tiny.Scenario);
-        RunLine run = Nights.RunsOf(baseline)[0];
+        BaselineRun run = CheckSnapshots.RunsOf(baseline)[0];
         Edit(baseline, run.Asked, new string('0', run.Asked.Length));
         Edit(baseline, run.Digest, new string('0', run.Digest.Length));
         File.AppendAllText(tiny.Scenario, "\n# a comment\n");

@@ -23,11 +23,11 @@ internal static class Surface
             .. keys.Select(key => $"key {key}"),
             .. values.Select(value => $"value {value}"),
             .. MetricCatalogue.WithPeriods.Select(metric => $"metric {metric.Heading}"),
-            .. Words<Claim>("verdict", CompareTable.Name),
+            .. Words<VerdictKind>("verdict", CompareTable.Name),
             .. Words<RejoinClass>("class", ClassMetrics.NameOf),
             .. Words<Detector>("detected-by", DivergenceCsv.NameOf),
             .. Words<Role>("role", NodesFormat.NameOf),
-            .. Words<Bound>("figure", bound => CsvFormat.Figure(new Bounded(1.5, bound))),
+            .. Words<CensoringKind>("figure", bound => CsvFormat.Figure(new CensoredValue(1.5, bound))),
             .. ((int[][])[[2, 2, 0], [1, 2, 0], [0, 2, 0], [0, 2, 2], [1, 1, 0]]).Select(seeds =>
                 $"word scoreboard met, run, idle {string.Join(", ", seeds)} of 2 = "
                 + new GridScore("", [], "", seeds[0], seeds[1], 2) { Idle = seeds[2] }.Verdict),

@@ -51,7 +51,7 @@ public sealed class ContractCallTests
     public void A_node_cannot_call_in_the_name_of_another_or_of_the_service_account()
     {
         var node = new AccessNode();
-        Assert.That(node.Engine.WorthOf(new Message.Pipeline.NodeCall(Id, Vote)), Is.EqualTo(Worth.Reading));
+        Assert.That(node.Engine.WorthOf(new Message.Pipeline.NodeCall(Id, Vote)), Is.EqualTo(FilterResult.Reading));
         node.Message(2, new Message.Pipeline.NodeCall(Id, Vote), from: 6);
         node.Message(2, new Message.Pipeline.NodeCall(Id, new ContractCall.SetFreezePeriod(1)), from: 5);
         Assert.That(node.Asked(), Is.Empty);
@@ -80,12 +80,12 @@ public sealed class ContractCallTests
         var entry = EpochEntry.Of(setup, EpochPlanner.RootCommit(setup));
         var calm = new KeyValueSnapshot(KeyValueSnapshot.DefaultVersion, null,
             new EpochState(null, entry, null, false), 50, 10);
-        KeyValueSnapshot extended = Evolution.Next(calm, new View(SomeContracts.End - 5), [], VersionSupport.FlowGo)
+        KeyValueSnapshot extended = StateTransition.Next(calm, new View(SomeContracts.End - 5), [], VersionSupport.FlowGo)
             .Snapshot;
         var node = new AccessNode(state: extended, planner: SomeContracts.Planner);
         node.Finalize(1);
         var call = (ContractCall.RecoverEpoch)SubmittedBy(node, new ContractCall.Recover(0, 0)).Call!;
-        Evolved recovered = Evolution.Next(
+        TransitionResult recovered = StateTransition.Next(
             extended, new View(SomeContracts.End + 5), [call.Event], VersionSupport.FlowGo);
         Assert.That(recovered.Snapshot.Epochs.Phase, Is.EqualTo(EpochPhase.Committed));
         Assert.That(call.Event.Setup.Views.FirstView, Is.EqualTo(new View(SomeContracts.End + 51)));

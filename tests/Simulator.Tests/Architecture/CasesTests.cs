@@ -23,7 +23,7 @@ public sealed class CasesTests
     private static Message[] Pipeline =>
     [
         new Message.Pipeline.Submission(Transaction, 1), new Message.Pipeline.Acceptance(Transaction.Id, 1),
-        new Message.Pipeline.Offer(Transaction), new Message.Pipeline.Pledge(Guarantee),
+        new Message.Pipeline.Offer(Transaction), new Message.Pipeline.GuaranteeMessage(Guarantee),
         new Message.Pipeline.CollectionRequest([Guarantee], 1),
         new Message.Pipeline.CollectionResponse([Collection], 1),
         new Message.Pipeline.Receipt(new ExecutionReceipt(new NodeId(1), Result)),
@@ -119,7 +119,7 @@ public sealed class CasesTests
     {
         NetworkSpec spec = Some.Network(SimDuration.Zero) with { UplinkBitsPerSecond = 8_000 };
         var arrivals = Messages.Select(message =>
-            new Links(spec, Pair, [1, 2], new Luck(1)).Begin(0, message).Arrival(SimTime.Zero, 1, out _));
+            new Links(spec, Pair, [1, 2], new KeyedRandom(1)).Begin(0, message).Arrival(SimTime.Zero, 1, out _));
         Assert.That(arrivals.Select(at => at.TotalSeconds), Is.EqualTo(new[]
         {
             20, 0.2, 1, 0.2, 0.2, 0.2, 0.232, 20, 0.2,
@@ -139,7 +139,7 @@ public sealed class CasesTests
             VerifyTimeout = Quantiles.Constant(3),
             Persist = Quantiles.Constant(0),
         };
-        var processing = new Processing([spec], [], Pair, [1, 2], new Luck(1));
+        var processing = new Processing([spec], [], Pair, [1, 2], new KeyedRandom(1));
         Assert.That(Messages.Select(message => processing.CheckEnd(SimTime.Zero, 1, 0, message).Nanoseconds),
             Is.EqualTo(new[]
             {
@@ -153,7 +153,7 @@ public sealed class CasesTests
     public void Every_signature_of_a_message_is_checked()
     {
         ProcessingSpec spec = Some.FreeProcessing with { CheckSignature = Quantiles.Constant(100) };
-        var processing = new Processing([spec], [], Pair, [1, 2], new Luck(1));
+        var processing = new Processing([spec], [], Pair, [1, 2], new KeyedRandom(1));
         long[] costs = [.. Messages.Select(message => processing.CheckEnd(SimTime.Zero, 1, 0, message).Nanoseconds)];
         Assert.That(costs[..3], Is.EqualTo(new[] { 400, 200, 300 }));
     }
@@ -164,7 +164,7 @@ public sealed class CasesTests
     public void Votes_share_the_cores_of_their_node(int cores, int atOnce)
     {
         ProcessingSpec spec = Some.FreeProcessing with { Cores = cores, VerifyVote = Quantiles.Constant(100) };
-        var processing = new Processing([spec], [], Pair, [1, 2], new Luck(1));
+        var processing = new Processing([spec], [], Pair, [1, 2], new KeyedRandom(1));
         Message vote = Messages.First(message => message is Message.Vote);
         SimTime?[] done = [.. Enumerable.Range(0, 3).Select(_ => processing.Checked(SimTime.Zero, 1, 0, vote))];
         Assert.That(done[..atOnce], Is.All.EqualTo(new SimTime(100)));

@@ -36,9 +36,9 @@ internal sealed class Legs : INetworkProbe
             times.Qc = times.Since(entry.At);
     }
 
-    public void On(in Passage passage)
+    public void On(in DeliveryEvent passage)
     {
-        if (passage.Stage != PassageStage.Arrived) return;
+        if (passage.Stage != DeliveryStage.Arrived) return;
         if (passage.Message is Message.Proposal proposal && views.TryGetValue(proposal.Block.View, out Times? times))
             times.Proposals.Add(times.Since(passage.At));
         if (passage.Message is Message.Vote vote && views.TryGetValue(vote.View, out times))
@@ -60,7 +60,7 @@ internal sealed class Legs : INetworkProbe
             Sync = null,
             Stop = new StopCondition(new View(views), SimTime.FromSeconds(60 * (long)views)),
         };
-        var legs = new Legs(KnownEpochs.Planned(spec.Nodes, spec.Epochs, new Luck(seed)));
+        var legs = new Legs(KnownEpochs.Planned(spec.Nodes, spec.Epochs, new KeyedRandom(seed)));
         Simulation.Run(spec, [legs]);
         return legs;
     }

@@ -23,7 +23,7 @@ internal sealed class ClusterRun
     /// <summary>Blocks of the main chain in the order in which a collection node finalized them.</summary>
     public List<(SimTime At, NodeId Node, Block Block)> Main { get; } = [];
 
-    public static ClusterRun Of(RunSpec run, Seams? seams = null)
+    public static ClusterRun Of(RunSpec run, TestHooks? seams = null)
     {
         var watched = new ClusterRun(run);
         watched.Result = Simulation.Run(run, [.. OracleCatalogue.All(run), new Listener(watched.On)], seams);

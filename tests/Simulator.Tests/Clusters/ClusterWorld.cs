@@ -26,7 +26,7 @@ internal static class ClusterWorld
         new(run.Nodes, run.Epochs, run.Seed, run.Pipeline!.Clusters.Count);
 
     /// <summary>What the collection nodes of a run share.</summary>
-    public static ClusterCommons Commons(RunSpec run, ClusterPlan plan) =>
+    public static SharedClusterState Commons(RunSpec run, ClusterPlan plan) =>
         new(run.Nodes, run.Seed, run.Sync, run.Pipeline!.Clusters, plan, RosterOf(run),
             heedsEjections: false);
 

@@ -8,7 +8,7 @@ public sealed class CollectionEngineTests
 
     private RunSpec run = null!;
     private ClusterPlan plan = null!;
-    private ClusterCommons commons = null!;
+    private SharedClusterState commons = null!;
     private SomeMain main = null!;
     private NodeId self;
     private CollectionEngine engine = null!;
@@ -56,7 +56,7 @@ public sealed class CollectionEngineTests
         Assert.That(Sent<Message.Pipeline.Acceptance>(), Has.Exactly(1).Items);
         Assert.That(Sent<Message.Pipeline.Offer>().Count(), Is.EqualTo(11));
         Assert.That(Sent<Message.Pipeline.Offer>(), Is.SubsetOf(plan.MembersOf(other)));
-        Assert.That(WorthOf(transaction), Is.EqualTo(Worth.Reading));
+        Assert.That(WorthOf(transaction), Is.EqualTo(FilterResult.Reading));
     }
 
     [Test]
@@ -70,10 +70,10 @@ public sealed class CollectionEngineTests
     public void An_offer_waits_and_is_not_passed_on()
     {
         Transaction offered = Own(0);
-        Assert.That(WorthOf(offered), Is.EqualTo(Worth.Reading));
+        Assert.That(WorthOf(offered), Is.EqualTo(FilterResult.Reading));
         Receive(new Message.Pipeline.Offer(offered));
         Assert.That(into.Count, Is.Zero);
-        Assert.That(WorthOf(offered), Is.EqualTo(Worth.Nothing));
+        Assert.That(WorthOf(offered), Is.EqualTo(FilterResult.Nothing));
     }
 
     [Test]
@@ -113,11 +113,11 @@ public sealed class CollectionEngineTests
     public void What_an_old_cluster_says_is_worth_nothing_ever_and_what_a_coming_one_says_nothing_yet()
     {
         Message Of(int epoch) => new Message.OfCluster(Cluster(epoch), new Message.SyncRequest(default, 1));
-        Assert.That(engine.WorthOf(Of(0)), Is.EqualTo(Worth.Reading));
-        Assert.That(engine.WorthOf(Of(1)), Is.EqualTo(Worth.Nothing));
+        Assert.That(engine.WorthOf(Of(0)), Is.EqualTo(FilterResult.Reading));
+        Assert.That(engine.WorthOf(Of(1)), Is.EqualTo(FilterResult.Nothing));
         FinalizeUpTo(700);
-        Assert.That(engine.WorthOf(Of(0)), Is.EqualTo(Worth.NothingEver));
-        Assert.That(engine.WorthOf(Of(1)), Is.EqualTo(Worth.Reading));
+        Assert.That(engine.WorthOf(Of(0)), Is.EqualTo(FilterResult.NothingEver));
+        Assert.That(engine.WorthOf(Of(1)), Is.EqualTo(FilterResult.Reading));
     }
 
     [Test]
@@ -126,7 +126,7 @@ public sealed class CollectionEngineTests
         FinalizeUpTo(110);
         Transaction late = Routed(Cluster(0), 0, 90);
         Receive(new Message.Pipeline.Offer(late));
-        Assert.That(WorthOf(late), Is.EqualTo(Worth.Nothing));
+        Assert.That(WorthOf(late), Is.EqualTo(FilterResult.Nothing));
     }
 
     [Test]
@@ -135,10 +135,10 @@ public sealed class CollectionEngineTests
         Transaction waiting = Own(0);
         Submit(waiting);
         FinalizeUpTo(100);
-        Assert.That(WorthOf(waiting), Is.EqualTo(Worth.Nothing));
+        Assert.That(WorthOf(waiting), Is.EqualTo(FilterResult.Nothing));
         Restart();
         Assert.That(SeatsNow(), Is.EqualTo(new[] { Cluster(0), Cluster(1) }));
-        Assert.That(WorthOf(waiting), Is.EqualTo(Worth.Reading));
+        Assert.That(WorthOf(waiting), Is.EqualTo(FilterResult.Reading));
         FinalizeUpTo(700);
         Assert.That(SeatsNow(), Is.EqualTo(new[] { Cluster(1) }));
     }
@@ -150,7 +150,7 @@ public sealed class CollectionEngineTests
         Transaction ahead = Routed(Cluster(0), 0, 1);
         engine = new CollectionEngine(StartFrom(disk with { Engine = engine.Saved }, true), commons);
         Receive(new Message.Pipeline.Offer(ahead));
-        Assert.That(WorthOf(ahead), Is.EqualTo(Worth.Nothing));
+        Assert.That(WorthOf(ahead), Is.EqualTo(FilterResult.Nothing));
     }
 
     [Test]
@@ -183,7 +183,7 @@ public sealed class CollectionEngineTests
     }
 
     private EngineStart StartFrom(Disk disk, bool isRestart) => new(self, main.Root, disk, isRestart,
-        new Ledger(new Archive(main.Root, 1)), ClusterWorld.RosterOf(run), new Luck(1));
+        new Ledger(new Archive(main.Root, 1)), ClusterWorld.RosterOf(run), new KeyedRandom(1));
 
     private void Restart()
     {
@@ -213,7 +213,7 @@ public sealed class CollectionEngineTests
     private IReadOnlyList<ClusterId> SeatsNow() =>
         [.. ((CollectionDisk)engine.Saved).Seats.Select(seat => seat.Cluster)];
 
-    private Worth WorthOf(Transaction transaction) => engine.WorthOf(new Message.Pipeline.Offer(transaction));
+    private FilterResult WorthOf(Transaction transaction) => engine.WorthOf(new Message.Pipeline.Offer(transaction));
 
     private IEnumerable<Effect> Of(EffectKind kind) =>
         Enumerable.Range(0, into.Count).Select(i => into[i]).Where(effect => effect.Kind == kind);

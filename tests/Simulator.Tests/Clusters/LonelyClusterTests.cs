@@ -9,7 +9,7 @@ public sealed class LonelyClusterTests
 
     private readonly Effects into = new();
     private readonly List<Effect> happened = [];
-    private ClusterCommons commons = null!;
+    private SharedClusterState commons = null!;
     private CollectionEngine engine = null!;
     private SimTime now;
 
@@ -42,7 +42,7 @@ public sealed class LonelyClusterTests
         Guarantee said = Reported<Notice.Pledged>().Single().Guarantee;
         Guarantee sent = happened.Where(effect => effect.Kind == EffectKind.Multicast
                 && effect.To.Index == Audience.Of(Role.Consensus).Index)
-            .Select(effect => ((Message.Pipeline.Pledge)effect.Payload!).Guarantee).Single();
+            .Select(effect => ((Message.Pipeline.GuaranteeMessage)effect.Payload!).Guarantee).Single();
         Assert.That(sent, Is.SameAs(said));
         Assert.That(sent.Guarantors, Is.EqualTo(new[] { Self }));
         Assert.That(sent.CollectionId, Is.EqualTo(collection.Id));
@@ -64,7 +64,7 @@ public sealed class LonelyClusterTests
     {
         Transaction once = Main.Transaction(1, 0);
         Collected(once);
-        Assert.That(engine.WorthOf(new Message.Pipeline.Offer(once)), Is.EqualTo(Worth.Nothing));
+        Assert.That(engine.WorthOf(new Message.Pipeline.Offer(once)), Is.EqualTo(FilterResult.Nothing));
         engine.Receive(now, default, new Message.Pipeline.Offer(once), into);
         for (int i = 0; i < 8; i++) Turn();
         Assert.That(Reported<Notice.Pledged>(), Has.Exactly(1).Items);
@@ -124,7 +124,7 @@ public sealed class LonelyClusterTests
     private static NodeId Self => ClusterWorld.Collectors(Run).Single();
 
     private EngineStart StartFrom(Disk disk, bool isRestart) => new(Self, Main.Root, disk, isRestart,
-        new Ledger(new Archive(Main.Root, 1)), ClusterWorld.RosterOf(Run), new Luck(1));
+        new Ledger(new Archive(Main.Root, 1)), ClusterWorld.RosterOf(Run), new KeyedRandom(1));
 
     private Collection Collected(Transaction transaction)
     {

@@ -41,5 +41,5 @@ internal sealed class StubbornOrderer(Func<Block, IReadOnlyList<Guarantee>> orde
     {
     }
 
-    public Worth WorthOf(Message message) => Worth.Reading;
+    public FilterResult WorthOf(Message message) => FilterResult.Reading;
 }

@@ -39,7 +39,7 @@ internal static class SomeContracts
     ];
 
     public static EpochPlanner Planned(NodeSpec[] nodes, ContractsSpec? spec = null, int epochs = 5) =>
-        new(new EpochTable(nodes, new Luck(1), epochs, 2), spec ?? Spec);
+        new(new EpochTable(nodes, new KeyedRandom(1), epochs, 2), spec ?? Spec);
 
     public static SystemContracts RootOf(EpochPlanner planner) =>
         SystemContracts.Root(planner, planner.Root(default, new View(End), 80, 80, planner.Spec.StakingViews));

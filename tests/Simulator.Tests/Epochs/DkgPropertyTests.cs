@@ -14,9 +14,9 @@ public sealed class DkgPropertyTests
     [Test]
     public void All_who_read_the_same_whiteboard_come_to_the_same_key() => Any.Sample((n, down, lost, seed) =>
     {
-        Luck.Purpose luck = new Luck(seed).For("trouble");
-        bool[] isDown = [.. Enumerable.Range(0, n).Select(i => Luck.Below(luck.Draw(1, (ulong)i), 100) < down)];
-        bool Lost(int from, int to) => Luck.Below(luck.Draw(2, (ulong)from, (ulong)to), 100) < lost;
+        KeyedRandom.Purpose luck = new KeyedRandom(seed).For("trouble");
+        bool[] isDown = [.. Enumerable.Range(0, n).Select(i => KeyedRandom.Below(luck.Draw(1, (ulong)i), 100) < down)];
+        bool Lost(int from, int to) => KeyedRandom.Below(luck.Draw(2, (ulong)from, (ulong)to), 100) < lost;
         EpochNet net = new EpochNet(n)
         {
             Seed = seed,

@@ -178,7 +178,7 @@ internal sealed class EpochNet : IEndpoints
         if (view == SetupAt) events.Add(Setup2);
         if (Commits && Commit() is { } commit) events.Add(commit);
         if (Events.TryGetValue(view, out ServiceEvent? planned)) events.Add(planned);
-        KeyValueSnapshot state = Evolution.Next(State, new View(view), events, VersionSupport.FlowGo).Snapshot;
+        KeyValueSnapshot state = StateTransition.Next(State, new View(view), events, VersionSupport.FlowGo).Snapshot;
         Block last = chain[int.Max(0, chain.Count - 5)];
         var seal = new Seal(last.Id, last.Height, ExecutionResult.OfRoot(last));
         Block block = Block.On(new View(view), parent, QuorumCertificate.Trusted(parent.View, parent.Id),
@@ -216,7 +216,7 @@ internal sealed class EpochNet : IEndpoints
         bool isRestart = saved[node] is not null || heights[node] > 0;
         var start = new EngineStart(new NodeId(node), chain[0],
             Disk.Bootstrapped(chain[0]) with { Finalized = chain[heights[node]] }, isRestart,
-            new Ledger(new Archive(chain[0], specs.Length)), roster, new Luck(Seed))
+            new Ledger(new Archive(chain[0], specs.Length)), roster, new KeyedRandom(Seed))
         { Endpoints = this };
         parts[node] = specs[node].Role switch
         {

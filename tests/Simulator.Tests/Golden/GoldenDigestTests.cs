@@ -44,7 +44,7 @@ public sealed class GoldenDigestTests
     [Test]
     public void An_altered_constant_in_the_safety_rules_does_not_reach_the_digest_on_record()
     {
-        Seams broken = Seams.Default with
+        TestHooks broken = TestHooks.Default with
         {
             Participant = start => new Replica(start with { Constants = new SafetyConstants(2) }),
         };

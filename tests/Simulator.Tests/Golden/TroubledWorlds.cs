@@ -40,10 +40,10 @@ internal static class TroubledWorlds
         {
             Liars =
             [
-                new Liar.VoteWithholder(Nodes(spec, 0)),
-                new Liar.SelectiveSender(Nodes(spec, 1), Nodes(spec, [.. Enumerable.Range(0, 11)])),
-                new Liar.LateLeader(Nodes(spec, 2), SimDuration.FromMilliseconds(100)),
-                new Liar.TimeoutSpammer(Nodes(spec, 3), SimDuration.FromMilliseconds(500)),
+                new ByzantineBehaviour.VoteWithholder(Nodes(spec, 0)),
+                new ByzantineBehaviour.SelectiveSender(Nodes(spec, 1), Nodes(spec, [.. Enumerable.Range(0, 11)])),
+                new ByzantineBehaviour.LateLeader(Nodes(spec, 2), SimDuration.FromMilliseconds(100)),
+                new ByzantineBehaviour.TimeoutSpammer(Nodes(spec, 3), SimDuration.FromMilliseconds(500)),
             ],
         };
     }

@@ -14,7 +14,7 @@ public sealed class GossipDeliveryTests
     [Test]
     public void A_proposal_reaches_each_node_once_and_takes_latency_plus_hop_cost_per_hop()
     {
-        Passage[] proposals = Sent(World, MessageKind.Proposal);
+        DeliveryEvent[] proposals = Sent(World, MessageKind.Proposal);
         Assert.That(proposals.GroupBy(one => one.Message.Key).Select(copies => copies.Count()),
             Has.All.EqualTo(Nodes - 1));
         Assert.That(proposals.All(one => one.Arrival - one.At == Hop.Times(one.Path!.Hops)));
@@ -25,7 +25,7 @@ public sealed class GossipDeliveryTests
     public void Messages_use_pubsub_or_unicast_as_in_flow_go()
     {
         RunSpec spec = Golden.PipelineWorlds.WrongAndDown().WithGossip();
-        ILookup<bool, MessageKind> kinds = Passages(spec).Where(one => one.Stage == PassageStage.Sent)
+        ILookup<bool, MessageKind> kinds = Passages(spec).Where(one => one.Stage == DeliveryStage.Sent)
             .Select(one => (IsPublished: one.Path is not null, one.Message.Kind)).Distinct()
             .ToLookup(one => one.IsPublished, one => one.Kind);
         MessageKind[] published =
@@ -62,7 +62,7 @@ public sealed class GossipDeliveryTests
     public void A_cut_link_is_bypassed()
     {
         RunSpec spec = World with { LinkFaults = [new LinkFault.Cut(Trouble, Set(0, 15), Set(29, 1))] };
-        Passage[] bypassing = [.. During(Sent(spec, MessageKind.Proposal)).Where(one => one is { From: < 15, To: 29 })];
+        DeliveryEvent[] bypassing = [.. During(Sent(spec, MessageKind.Proposal)).Where(one => one is { From: < 15, To: 29 })];
         Assert.That(bypassing.Select(one => one.Path!.Relays[^1]), Is.Not.Empty.And.All.GreaterThanOrEqualTo(15));
     }
 
@@ -74,7 +74,7 @@ public sealed class GossipDeliveryTests
             LinkFaults =
                 [new LinkFault.Cut(Trouble, Set(0, 3), Set(3, 27)), new LinkFault.Cut(Trouble, Set(3, 27), Set(0, 3))],
         };
-        Passage[] crossing =
+        DeliveryEvent[] crossing =
             [.. During(Sent(spec, MessageKind.Proposal, MessageKind.Timeout)).Where(one => one.From < 3 != one.To < 3)];
         Assert.That(crossing, Is.Not.Empty);
         Assert.That(crossing.All(one => one.Path!.IsAnnounced && one.Arrival > Trouble.Until));
@@ -88,7 +88,7 @@ public sealed class GossipDeliveryTests
         for (ulong seed = 1; seed <= 5; seed++)
         {
             RunSpec spec = World with { Seed = seed, NodeFaults = [new NodeFault.Crash(Trouble, Set(0, 3))] };
-            Passage[] late = [.. Sent(spec, MessageKind.Proposal).Where(one => one.Path!.IsAnnounced)];
+            DeliveryEvent[] late = [.. Sent(spec, MessageKind.Proposal).Where(one => one.Path!.IsAnnounced)];
             Assert.That(late.All(one => one.At >= Trouble.Until && one.At.TotalSeconds < 31));
             Assert.That(late.All(one => one.Arrival - one.At > SimDuration.FromMilliseconds(60)), "three trips");
             announced += late.Length;
@@ -112,8 +112,8 @@ public sealed class GossipDeliveryTests
     [Test]
     public void Messages_of_a_selective_sender_are_relayed_by_the_nodes_that_it_favours()
     {
-        RunSpec spec = World with { Liars = [new Liar.SelectiveSender(Set(0, 9), Set(20, 1))] };
-        Passage[] proposals = [.. Sent(spec, MessageKind.Proposal).Where(one => one.From < 9)];
+        RunSpec spec = World with { Liars = [new ByzantineBehaviour.SelectiveSender(Set(0, 9), Set(20, 1))] };
+        DeliveryEvent[] proposals = [.. Sent(spec, MessageKind.Proposal).Where(one => one.From < 9)];
         Assert.That(proposals.GroupBy(one => one.Message.Key).Select(copies => copies.Count()),
             Is.Not.Empty.And.All.EqualTo(Nodes - 1));
         Assert.That(proposals.Select(one => one.Path!.Relays.Append(one.To).First()), Has.All.EqualTo(20));
@@ -122,8 +122,8 @@ public sealed class GossipDeliveryTests
     [Test]
     public void Direct_delivery_serves_the_committee_before_followers()
     {
-        Passage[] proposals = Sent(Brief(followers: 60), MessageKind.Proposal);
-        foreach (IGrouping<ulong, Passage> copies in proposals.GroupBy(one => one.Message.Key))
+        DeliveryEvent[] proposals = Sent(Brief(followers: 60), MessageKind.Proposal);
+        foreach (IGrouping<ulong, DeliveryEvent> copies in proposals.GroupBy(one => one.Message.Key))
         {
             Assert.That(copies.Where(one => one.To < 94).Max(one => one.At.Nanoseconds),
                 Is.LessThan(copies.Where(one => one.To >= 94).Min(one => one.At.Nanoseconds)));
@@ -160,12 +160,12 @@ public sealed class GossipDeliveryTests
 
     private static NodeSet Set(int first, int count) => new(Nodes, Enumerable.Range(first, count));
 
-    private static IEnumerable<Passage> During(Passage[] passages) => passages.Where(one => Trouble.Contains(one.At));
+    private static IEnumerable<DeliveryEvent> During(DeliveryEvent[] passages) => passages.Where(one => Trouble.Contains(one.At));
 
-    private static Passage[] Sent(RunSpec spec, params MessageKind[] kinds) =>
-        [.. Passages(spec).Where(one => one.Stage == PassageStage.Sent && kinds.Contains(one.Message.Kind))];
+    private static DeliveryEvent[] Sent(RunSpec spec, params MessageKind[] kinds) =>
+        [.. Passages(spec).Where(one => one.Stage == DeliveryStage.Sent && kinds.Contains(one.Message.Kind))];
 
-    private static List<Passage> Passages(RunSpec spec)
+    private static List<DeliveryEvent> Passages(RunSpec spec)
     {
         var recorder = new Recorder();
         Simulation.Run(spec, [recorder, .. OracleCatalogue.All(spec)]);
@@ -174,12 +174,12 @@ public sealed class GossipDeliveryTests
 
     private sealed class Recorder : INetworkProbe
     {
-        public List<Passage> Passages { get; } = [];
+        public List<DeliveryEvent> Passages { get; } = [];
 
         public void On(in TraceEvent entry)
         {
         }
 
-        public void On(in Passage passage) => Passages.Add(passage);
+        public void On(in DeliveryEvent passage) => Passages.Add(passage);
     }
 }

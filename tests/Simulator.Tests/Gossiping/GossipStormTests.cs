@@ -20,7 +20,7 @@ public sealed class GossipStormTests
             RunSpec spec = world.Spec().WithGossip();
             spec = spec with { LinkFaults = [.. spec.LinkFaults, .. Links(spec, world.CalmFrom(), chance)] };
             Check(spec, world);
-            var calm = new Calm(new Cast(spec));
+            var calm = new Stabilization(new CheckedNodes(spec));
             if (calm.IsLivenessOwed && calm.OwedFrom + calm.LongestView < spec.Stop.Time) judged++;
         }
 
@@ -55,7 +55,7 @@ public sealed class GossipStormTests
         string digest = "";
         Assert.That(() => digest = Simulation.Run(spec, [.. OracleCatalogue.All(spec)]).Digest, Throws.Nothing,
             world.ToString());
-        Assert.That(Simulation.Run(spec, [], Seams.On(QueueKind.SimSharp)).Digest, Is.EqualTo(digest),
+        Assert.That(Simulation.Run(spec, [], TestHooks.On(QueueKind.SimSharp)).Digest, Is.EqualTo(digest),
             world.ToString());
     }
 

@@ -34,8 +34,8 @@ public sealed class RouteFinderTests
     {
         NodeSpec[] nodes = [.. Some.Nodes(Nodes).Select((node, index) => node with { Region = index % 3 })];
         ulong[] keys = NodeSpec.Keys(nodes);
-        var luck = new Luck(1);
-        var weather = new Weather(faults, keys, luck);
+        var luck = new KeyedRandom(1);
+        var weather = new ActiveLinkFaults(faults, keys, luck);
         var peers = new PeerStates(gossip, keys, luck, weather, []);
         for (int node = 0; node < Nodes; node++) peers.SetOnline(node, true);
         var mesh = new TopicMesh([.. Enumerable.Range(10, Nodes - 10)], peers, gossip, luck.For("mesh"), SimTime.Zero);

@@ -12,11 +12,11 @@ public sealed class RouteRepairTests
         var topic = new Topic(new GossipSpec { Degree = degree, LowDegree = degree - 1, HighDegree = degree + 3 },
             regions, [], []);
         Routes[] cached = [.. Enumerable.Range(0, Publishers).Select(topic.Search)];
-        Luck.Purpose chance = new Luck(2).For("restarts");
+        KeyedRandom.Purpose chance = new KeyedRandom(2).For("restarts");
         int repairs = 0;
         for (int step = 1; step <= 400; step++)
         {
-            topic.Toggle((int)Luck.Below(chance.Draw((ulong)step), Nodes / 3), new SimTime(step * 400_000_000L));
+            topic.Toggle((int)KeyedRandom.Below(chance.Draw((ulong)step), Nodes / 3), new SimTime(step * 400_000_000L));
             foreach (int origin in Enumerable.Range(0, Publishers).Where(origin => step % (1 + origin) == 0))
             {
                 (Routes old, Routes searched) = (cached[origin], topic.Search(origin));
@@ -72,8 +72,8 @@ public sealed class RouteRepairTests
         {
             NodeSpec[] nodes = [.. Some.Nodes(Nodes).Select((node, index) => node with { Region = index % regions })];
             ulong[] keys = NodeSpec.Keys(nodes);
-            var luck = new Luck(1);
-            var weather = new Weather(linkFaults, keys, luck);
+            var luck = new KeyedRandom(1);
+            var weather = new ActiveLinkFaults(linkFaults, keys, luck);
             peers = new PeerStates(gossip, keys, luck, weather, nodeFaults);
             for (int node = 0; node < Nodes; node++) peers.SetOnline(node, true);
             mesh = new TopicMesh([.. Enumerable.Range(0, Nodes)], peers, gossip, luck.For("mesh"), SimTime.Zero);

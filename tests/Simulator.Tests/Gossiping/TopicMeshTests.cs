@@ -73,8 +73,8 @@ public sealed class TopicMeshTests
     private static (TopicMesh, PeerStates) Formed(int nodes)
     {
         ulong[] keys = NodeSpec.Keys(Some.Nodes(nodes));
-        var luck = new Luck(1);
-        var peers = new PeerStates(Spec, keys, luck, new Weather([], keys, luck), []);
+        var luck = new KeyedRandom(1);
+        var peers = new PeerStates(Spec, keys, luck, new ActiveLinkFaults([], keys, luck), []);
         for (int node = 0; node < nodes; node++) peers.SetOnline(node, true);
         return (new TopicMesh([.. Enumerable.Range(0, nodes)], peers, Spec, luck.For("mesh"), SimTime.Zero), peers);
     }

@@ -4,7 +4,7 @@ namespace FlowSim.Tests.HotStuff;
 public sealed class CatchingUpTests
 {
     private static readonly RunSpec Spec = Some.World(7);
-    private static readonly KnownEpochs Members = KnownEpochs.Planned(Spec.Nodes, Spec.Epochs, new Luck(1));
+    private static readonly KnownEpochs Members = KnownEpochs.Planned(Spec.Nodes, Spec.Epochs, new KeyedRandom(1));
     private static readonly Disk New = Disk.Bootstrapped(Block.Root(default));
     private static readonly TimeoutCertificate Tc = TimeoutCertificate.Trusted(new View(11), Qc(8));
 

@@ -87,7 +87,7 @@ public sealed class KnownEpochsTests
         Assert.That(() => epochs.Extend(First.Timing with { FinalView = new View(8) }),
             Throws.TypeOf<InvariantViolation>());
         Assert.That(() => epochs.Extend(Second.Timing), Throws.TypeOf<InvariantViolation>());
-        Assert.That(() => Committee.Of([new Seat(new NodeId(0), 1, true), new Seat(new NodeId(0), 1, true)], 2),
+        Assert.That(() => Committee.Of([new CommitteeMember(new NodeId(0), 1, true), new CommitteeMember(new NodeId(0), 1, true)], 2),
             Throws.ArgumentException);
     }
 
@@ -97,7 +97,7 @@ public sealed class KnownEpochsTests
         IReadOnlyList<NodeSpec> nodes = Some.Nodes(4);
         nodes = [nodes[0], nodes[1], nodes[2] with { LastEpoch = 1 }, nodes[3] with { FirstEpoch = 2 }];
         EpochTiming[] timings = [First.Timing, Second.Timing, new EpochTiming(new View(30), new View(39), 10, 40)];
-        var epochs = KnownEpochs.Planned(nodes, timings, new Luck(1));
+        var epochs = KnownEpochs.Planned(nodes, timings, new KeyedRandom(1));
         Assert.That(epochs.At(new View(10)), Is.SameAs(epochs.At(new View(9))));
         Assert.That(epochs.At(new View(9))!.Members.ToArray().Select(id => id.Index), Is.EqualTo(new[] { 0, 1, 2 }));
         Assert.That(epochs.At(new View(30))!.Members.ToArray().Select(id => id.Index), Is.EqualTo(new[] { 0, 1, 3 }));
@@ -109,6 +109,6 @@ public sealed class KnownEpochsTests
 
     private static CommittedEpoch Epoch(ulong first, ulong final, byte source, int[] members) => CommittedEpoch.Of(
         new EpochTiming(new View(first), new View(final), final - first + 1, final + 1),
-        Committee.Of([.. members.Select(member => new Seat(new NodeId(member), 100, true))], 4),
+        Committee.Of([.. members.Select(member => new CommitteeMember(new NodeId(member), 100, true))], 4),
         [.. Enumerable.Repeat(source, 16)]);
 }

@@ -10,7 +10,7 @@ public sealed class ReplicaEpochsTests
 
     private static readonly IReadOnlyList<CommittedEpoch> Epochs = CommittedEpoch.Planned(
         [.. Spec.Nodes.Select((node, i) => node with { FirstEpoch = i < 4 ? 0 : 1, LastEpoch = i < 4 ? 0 : 1 })],
-        Spec.Epochs, new Luck(1));
+        Spec.Epochs, new KeyedRandom(1));
 
     private static readonly Message.Proposal[] Chain = ChainOf(Epochs, 14);
 
@@ -91,7 +91,7 @@ public sealed class ReplicaEpochsTests
     }
 
     private static Replica Replica(
-        int self, KnownEpochs epochs, IChainListener? listener = null, IStandings? standings = null) =>
+        int self, KnownEpochs epochs, IChainListener? listener = null, IEjectionStatus? standings = null) =>
         new(new ReplicaStart(new NodeId(self), Disk.Bootstrapped(Root), epochs, Spec.Parameters,
             SafetyConstants.FlowGo, Listener: listener, Standings: standings));
 
@@ -138,7 +138,7 @@ public sealed class ReplicaEpochsTests
         }
     }
 
-    private sealed class Ejected(NodeId ejected, Block asOf) : IStandings
+    private sealed class Ejected(NodeId ejected, Block asOf) : IEjectionStatus
     {
         public bool IsEjected(NodeId node, Block block) => node == ejected && ReferenceEquals(block, asOf);
     }

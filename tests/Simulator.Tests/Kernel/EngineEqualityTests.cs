@@ -58,8 +58,8 @@ public sealed class EngineEqualityTests
     private static Watched AssertEqual(RunSpec spec, bool sortsInsertions = true)
     {
         Watched queue = new(sortsInsertions);
-        RunResult wheel = Simulation.Run(spec, [], Seams.Default with { Queue = () => queue });
-        RunResult simSharp = Simulation.Run(spec, [], Seams.On(QueueKind.SimSharp));
+        RunResult wheel = Simulation.Run(spec, [], TestHooks.Default with { Queue = () => queue });
+        RunResult simSharp = Simulation.Run(spec, [], TestHooks.On(QueueKind.SimSharp));
         Assert.That(simSharp.Digest, Is.EqualTo(wheel.Digest));
         Assert.That(simSharp.Checkpoints, Is.EqualTo(wheel.Checkpoints));
         Assert.That((simSharp.EndedAt, simSharp.Deliveries), Is.EqualTo((wheel.EndedAt, wheel.Deliveries)));

@@ -3,7 +3,7 @@ namespace FlowSim.Tests.Kernel;
 /// <summary>The tables and the arithmetic of the hot paths agree with the framework's.</summary>
 public sealed class IdMapTests
 {
-    private static readonly Luck.Purpose Draws = new Luck(1).For("test");
+    private static readonly KeyedRandom.Purpose Draws = new KeyedRandom(1).For("test");
 
     [TestCase(6)]
     [TestCase(40)]
@@ -15,11 +15,11 @@ public sealed class IdMapTests
         for (ulong step = 0; step < 20_000; step++)
         {
             // Id 0 and the largest one are among them.
-            ulong id = unchecked((ulong)Luck.Below(Draws.Draw(step, 0), ids) - 1);
+            ulong id = unchecked((ulong)KeyedRandom.Below(Draws.Draw(step, 0), ids) - 1);
             string value = step.ToString(CultureInfo.InvariantCulture);
             bool agrees = map.Contains(id) == expected.ContainsKey(id)
                 && ReferenceEquals(map.Find(id), expected.GetValueOrDefault(id))
-                && (Luck.Below(Draws.Draw(step, 1), 2) == 0
+                && (KeyedRandom.Below(Draws.Draw(step, 1), 2) == 0
                     ? map.TryAdd(id, value) == expected.TryAdd(id, value)
                     : ReferenceEquals(map.Remove(id), expected.Remove(id, out string? removed) ? removed : null));
             if (!agrees || map.Count != expected.Count) Assert.Fail($"step {step}");
@@ -48,7 +48,7 @@ public sealed class IdMapTests
             ulong draw = Draws.Draw(i);
             long count = (long)(Draws.Draw(i, 1) >> (int)(1 + i % 63));
             long factor = (long)(Draws.Draw(i, 2) >> (int)(1 + i % 61));
-            if (Luck.Below(draw, count) != (long)((UInt128)draw * (ulong)count >> 64)
+            if (KeyedRandom.Below(draw, count) != (long)((UInt128)draw * (ulong)count >> 64)
                 || new SimDuration(count).Times(factor, 1_000).Nanoseconds
                     != Int128.Min(long.MaxValue, (Int128)count * factor / 1_000)) Assert.Fail($"draw {i}");
         }

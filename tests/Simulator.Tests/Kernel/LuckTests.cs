@@ -6,12 +6,12 @@ public sealed class LuckTests
     [Test]
     public void Same_question_same_answer_and_every_part_of_the_question_matters()
     {
-        ulong answer = new Luck(7).For("delay").Draw(1, 2, 3);
-        Assert.That(new Luck(7).For("delay").Draw(1, 2, 3), Is.EqualTo(answer));
+        ulong answer = new KeyedRandom(7).For("delay").Draw(1, 2, 3);
+        Assert.That(new KeyedRandom(7).For("delay").Draw(1, 2, 3), Is.EqualTo(answer));
         ulong[] others =
         [
-            new Luck(8).For("delay").Draw(1, 2, 3), new Luck(7).For("loss").Draw(1, 2, 3),
-            new Luck(7).For("delay").Draw(2, 1, 3), new Luck(7).For("delay").Draw(1, 2, 4),
+            new KeyedRandom(8).For("delay").Draw(1, 2, 3), new KeyedRandom(7).For("loss").Draw(1, 2, 3),
+            new KeyedRandom(7).For("delay").Draw(2, 1, 3), new KeyedRandom(7).For("delay").Draw(1, 2, 4),
         ];
         Assert.That(others, Has.None.EqualTo(answer));
         Assert.That(others.Distinct().Count(), Is.EqualTo(others.Length));
@@ -20,7 +20,7 @@ public sealed class LuckTests
     [Test]
     public void Narrowing_by_an_id_equals_asking_with_it()
     {
-        Luck.Purpose purpose = new Luck(7).For("delay");
+        KeyedRandom.Purpose purpose = new KeyedRandom(7).For("delay");
         Assert.That(purpose.About(5).Draw(6), Is.EqualTo(purpose.Draw(5, 6)));
     }
 
@@ -30,7 +30,7 @@ public sealed class LuckTests
     [TestCase(99UL)]
     public void Consecutive_ids_fill_all_cells_evenly(ulong seed)
     {
-        Luck.Purpose purpose = new Luck(seed).For("cells");
+        KeyedRandom.Purpose purpose = new KeyedRandom(seed).For("cells");
         int[] high = new int[256];
         int[] low = new int[256];
         const int Draws = 256 * 200;
@@ -49,7 +49,7 @@ public sealed class LuckTests
     [Test]
     public void A_prepared_id_gives_the_draw_of_the_id()
     {
-        Luck.Purpose purpose = new Luck(7).For("prepared");
+        KeyedRandom.Purpose purpose = new KeyedRandom(7).For("prepared");
         for (ulong id = 0; id < 100; id++)
             Assert.That(purpose.DrawPrepared(Mix64.Prepared(id)), Is.EqualTo(purpose.Draw(id)));
     }
@@ -57,7 +57,7 @@ public sealed class LuckTests
     [Test]
     public void Scaling_reaches_both_ends_and_nothing_beyond()
     {
-        Assert.That(Luck.Below(0, 10), Is.EqualTo(0));
-        Assert.That(Luck.Below(ulong.MaxValue, 10), Is.EqualTo(9));
+        Assert.That(KeyedRandom.Below(0, 10), Is.EqualTo(0));
+        Assert.That(KeyedRandom.Below(ulong.MaxValue, 10), Is.EqualTo(9));
     }
 }

@@ -5,7 +5,7 @@ namespace FlowSim.Tests.Kernel;
 /// <summary>A quantile table draws from the distribution it was built for.</summary>
 public sealed class QuantilesTests
 {
-    private static readonly Luck.Purpose Draws = new Luck(3).For("quantiles");
+    private static readonly KeyedRandom.Purpose Draws = new KeyedRandom(3).For("quantiles");
 
     [Test]
     public void A_constant_is_always_itself() =>

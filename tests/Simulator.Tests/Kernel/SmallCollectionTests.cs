@@ -6,7 +6,7 @@ public sealed class SmallCollectionTests
     [Test]
     public void Few_keeps_the_order_of_addition()
     {
-        Few<string> few = default;
+        SmallList<string> few = default;
         List<string> list = [];
         for (int i = 0; i < 20; i++)
         {

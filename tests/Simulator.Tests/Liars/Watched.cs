@@ -5,12 +5,12 @@ internal sealed class Watched
 {
     private readonly List<TraceEvent> heard = [];
 
-    private Watched(RunSpec spec, Seams? seams) => Simulation.Run(spec, [new Listener(heard.Add)], seams);
+    private Watched(RunSpec spec, TestHooks? seams) => Simulation.Run(spec, [new Listener(heard.Add)], seams);
 
-    public static Watched Run(RunSpec spec, Seams? seams = null) => new(spec, seams);
+    public static Watched Run(RunSpec spec, TestHooks? seams = null) => new(spec, seams);
 
     /// <summary>Equal nodes in one region, for some seconds.</summary>
-    public static RunSpec World(int consensus, long seconds, params IReadOnlyList<Liar> liars) =>
+    public static RunSpec World(int consensus, long seconds, params IReadOnlyList<ByzantineBehaviour> liars) =>
         Some.World(consensus, views: 200) with
         {
             Liars = liars,

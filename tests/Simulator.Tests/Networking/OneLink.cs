@@ -19,7 +19,7 @@ internal sealed record OneLink(long Bytes, long RoundTripMs)
         List<double> times = [];
         Transport transport = Connected(faults, (in passage) =>
         {
-            if (passage.Stage is PassageStage.Sent) times.Add((passage.Arrival - passage.At).Nanoseconds / 1e6);
+            if (passage.Stage is DeliveryStage.Sent) times.Add((passage.Arrival - passage.At).Nanoseconds / 1e6);
         });
         QuorumCertificate root = QuorumCertificate.Trusted(new View(0), new BlockId(0));
         for (ulong view = 1; view <= (ulong)Messages; view++)
@@ -31,19 +31,19 @@ internal sealed record OneLink(long Bytes, long RoundTripMs)
         return times;
     }
 
-    private Transport Connected(LinkFault[] faults, PassageListener listener)
+    private Transport Connected(LinkFault[] faults, DeliveryListener listener)
     {
         IReadOnlyList<NodeSpec> nodes = Some.Nodes(2);
         ulong[] keys = NodeSpec.Keys(nodes);
-        Luck luck = new(1);
+        KeyedRandom luck = new(1);
         NetworkSpec network = Some.Network(SimDuration.FromMilliseconds(RoundTripMs / 2));
         Links links = new(network with { Sizes = network.Sizes with { Proposal = Bytes } }, nodes, keys, luck);
-        Weather weather = new(faults, keys, luck);
+        ActiveLinkFaults weather = new(faults, keys, luck);
         Audiences audiences = new(nodes, []);
         Gossip gossip = new(new GossipSpec { HopCost = SimDuration.Zero }, nodes, [], [null, null], audiences, links,
             weather, keys, luck, (_, _) => { }, takesShortcuts: true);
         foreach (int node in Both.Members) gossip.SetOnline(SimTime.Zero, node, isOnline: true);
-        return new Transport(new Agenda(new TimingWheel()), links, new OutboundQueues(2), weather, audiences,
+        return new Transport(new EventScheduler(new TimingWheel()), links, new OutboundQueues(2), weather, audiences,
             new BroadcastOrder(keys, luck), (_, _) => false, null, listener, HasGossip ? gossip : null);
     }
 }

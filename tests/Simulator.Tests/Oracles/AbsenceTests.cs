@@ -48,12 +48,12 @@ public sealed class AbsenceTests
     };
 
     /// <summary>A block tree in which nothing ever becomes final.</summary>
-    private static readonly Seams NeverFinal = Plant.Saying(notice => notice is Notice.Finalized ? [] : [notice]);
+    private static readonly TestHooks NeverFinal = Plant.Saying(notice => notice is Notice.Finalized ? [] : [notice]);
 
     [Test]
     public void Without_those_who_were_away_nothing_would_be_owed_here()
     {
-        Calm calm = CalmOf(AllAway);
+        Stabilization calm = CalmOf(AllAway);
         Assert.That(calm.OwedFrom, Is.EqualTo(calm.BackFrom).And.GreaterThan(calm.From));
         Assert.That(CalmOf(AllAway with { Sync = null }).IsLivenessOwed, Is.False);
         Assert.That(CalmOf(TwoAway).OwedFrom, Is.EqualTo(CalmOf(TwoAway).From));
@@ -108,7 +108,7 @@ public sealed class AbsenceTests
     [Test]
     public void LaggardsCatchUp_holds_a_participant_that_never_asks_for_blocks_after_its_restart()
     {
-        Seams planted = Seams.Default with
+        TestHooks planted = TestHooks.Default with
         {
             Participant = start => start.Self.Index != 3 ? new Replica(start)
                 : new Planted(new Replica(start), (_, effect, into) =>
@@ -145,13 +145,13 @@ public sealed class AbsenceTests
     /// <summary>Runs under all oracles and says how often somebody who was away was held to finality.</summary>
     private static int JudgedIn(RunSpec spec)
     {
-        var cast = new Cast(spec);
-        var laggards = new LaggardsCatchUp(cast, new Calm(cast));
+        var cast = new CheckedNodes(spec);
+        var laggards = new LaggardsCatchUp(cast, new Stabilization(cast));
         Simulation.Run(spec, [new OracleDispatcher(cast, [laggards]), .. OracleCatalogue.All(spec)]);
         return laggards.JudgedAfterAbsence;
     }
 
-    private static Calm CalmOf(RunSpec spec) => new(new Cast(spec));
+    private static Stabilization CalmOf(RunSpec spec) => new(new CheckedNodes(spec));
 
     /// <summary>Seven participants and a follower.</summary>
     private static RunSpec World(int seconds)

@@ -88,28 +88,28 @@ public sealed class ClusterOracleTests
         new Collection(new CollectionId(collection), [], reference, height), new ClusterId(0), default,
         [new NodeId(4)]);
 
-    private static Seams Ordering(Func<Block, IReadOnlyList<Guarantee>> orders) => Seams.Default with
+    private static TestHooks Ordering(Func<Block, IReadOnlyList<Guarantee>> orders) => TestHooks.Default with
     {
         Engine = (start, engine) => start.Roster.RoleOf(start.Self) == Role.Consensus
             ? new StubbornOrderer(orders, Seal.OfRoot(start.Root)) : engine,
     };
 
-    private static Seams Saying(Func<Notice, IEnumerable<Notice>> says) => OfCollectors((meant, into) =>
+    private static TestHooks Saying(Func<Notice, IEnumerable<Notice>> says) => OfCollectors((meant, into) =>
     {
         if (meant is not { Kind: EffectKind.Report, Payload: Notice notice }) into.Add(meant);
         else foreach (Notice said in says(notice)) into.Report(said);
     });
 
-    private static Seams Hearing(Func<Block, IEnumerable<Block>> hears) =>
+    private static TestHooks Hearing(Func<Block, IEnumerable<Block>> hears) =>
         OfCollectors((meant, into) => into.Add(meant), hears);
 
-    private static Seams OfCollectors(
-        Action<Effect, Effects> edit, Func<Block, IEnumerable<Block>>? hears = null) => Seams.Default with
+    private static TestHooks OfCollectors(
+        Action<Effect, Effects> edit, Func<Block, IEnumerable<Block>>? hears = null) => TestHooks.Default with
         {
             Engine = (start, engine) => start.Roster.RoleOf(start.Self) == Role.Collection
                 ? new PlantedEngine(engine!, edit, hears) : engine,
         };
 
-    private static void Watch(RunSpec spec, Seams seams) => Simulation.Run(spec,
+    private static void Watch(RunSpec spec, TestHooks seams) => Simulation.Run(spec,
         [OracleCatalogue.Watching(spec, OracleCatalogue.Of(spec), oracle => oracle is CollectedOnce)], seams);
 }

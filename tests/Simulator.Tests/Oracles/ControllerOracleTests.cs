@@ -70,7 +70,7 @@ public sealed class ControllerOracleTests
         RunSpec spec = Some.World(views: 40);
         Assert.That(Watched.Break<OneContentPerBlock>(spec, Plant.Starting(start => start with
         {
-            Epochs = KnownEpochs.Planned(spec.Nodes, spec.Epochs, new Luck(spec.Seed + 1)),
+            Epochs = KnownEpochs.Planned(spec.Nodes, spec.Epochs, new KeyedRandom(spec.Seed + 1)),
         })), Does.Contain("leads the view"));
     }
 
@@ -84,7 +84,7 @@ public sealed class ControllerOracleTests
             spec with { Stop = new StopCondition(new View(50), SimTime.FromSeconds(100)) },
             Plant.Starting(start => start with
             {
-                Epochs = KnownEpochs.Planned(spec.Nodes, more, new Luck(spec.Seed)),
+                Epochs = KnownEpochs.Planned(spec.Nodes, more, new KeyedRandom(spec.Seed)),
             })), Does.Contain("the epochs cover views 0 to 39"));
     }
 
@@ -93,7 +93,7 @@ public sealed class ControllerOracleTests
     {
         RunSpec spec = Some.World(4, views: 20);
         EpochTiming late = spec.Epochs[1] with { FirstView = new View(22) };
-        Assert.That(Watched.Break<BlocksWithinEpochs>(spec with { Epochs = [spec.Epochs[0], late] }, Seams.Default),
+        Assert.That(Watched.Break<BlocksWithinEpochs>(spec with { Epochs = [spec.Epochs[0], late] }, TestHooks.Default),
             Does.Contain("the one before at 19"));
     }
 

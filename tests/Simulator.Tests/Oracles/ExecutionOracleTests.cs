@@ -56,7 +56,7 @@ public sealed class ExecutionOracleTests
     [Test]
     public void ExecutionFollowsTheChain_lets_a_node_catch_up_from_far_behind_and_then_checks_it_again()
     {
-        var cast = new Cast(ExecutionWorld.Spec);
+        var cast = new CheckedNodes(ExecutionWorld.Spec);
         var oracle = new ExecutionFollowsTheChain(cast);
         var node = new NodeId(Enumerable.Range(0, cast.Nodes).First(i => cast.Spec.Nodes[i].Role == Role.Execution));
         void Tell(Notice notice) => oracle.On(new TraceEvent(SimTime.Zero, node, notice));

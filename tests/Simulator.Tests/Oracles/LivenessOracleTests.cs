@@ -9,7 +9,7 @@ public sealed class LivenessOracleTests
     };
 
     /// <summary>A block tree in which nothing ever becomes final.</summary>
-    private static readonly Seams NeverFinal = Plant.Saying(notice => notice is Notice.Finalized ? [] : [notice]);
+    private static readonly TestHooks NeverFinal = Plant.Saying(notice => notice is Notice.Finalized ? [] : [notice]);
 
     [Test]
     public void FinalizationAdvances_is_broken_by_replicas_to_which_nothing_is_final() =>
@@ -73,7 +73,7 @@ public sealed class LivenessOracleTests
     [Test]
     public void LaggardsCatchUp_is_broken_by_a_node_that_stops_taking_proposals()
     {
-        Seams planted = Seams.Default with
+        TestHooks planted = TestHooks.Default with
         {
             Participant = start => start.Self.Index != 3 ? new Replica(start)
                 : new Planted(new Replica(start), (_, effect, into) => into.Add(effect),

@@ -11,7 +11,7 @@ internal sealed class Planted(
 
     public Disk? Disk => honest.Disk;
 
-    public Worth WorthOf(Message message) => honest.WorthOf(message);
+    public FilterResult WorthOf(Message message) => honest.WorthOf(message);
 
     public void Step(SimTime now, in Input input, Effects into)
     {
@@ -26,11 +26,11 @@ internal sealed class Planted(
 internal static class Plant
 {
     /// <summary>Every replica has the bug.</summary>
-    public static Seams Everywhere(Action<SimTime, Effect, Effects> edit, Predicate<Input>? hears = null) =>
-        Seams.Default with { Participant = start => new Planted(new Replica(start), edit, hears) };
+    public static TestHooks Everywhere(Action<SimTime, Effect, Effects> edit, Predicate<Input>? hears = null) =>
+        TestHooks.Default with { Participant = start => new Planted(new Replica(start), edit, hears) };
 
     /// <summary>Every replica says something else than it does.</summary>
-    public static Seams Saying(Func<Notice, IEnumerable<Notice>> say) => Everywhere((_, effect, into) =>
+    public static TestHooks Saying(Func<Notice, IEnumerable<Notice>> say) => Everywhere((_, effect, into) =>
     {
         if (effect is not { Kind: EffectKind.Report, Payload: Notice notice })
         {
@@ -42,6 +42,6 @@ internal static class Plant
     });
 
     /// <summary>Every replica starts from something else than it should.</summary>
-    public static Seams Starting(Func<ReplicaStart, ReplicaStart> altered) =>
-        Seams.Default with { Participant = start => new Replica(altered(start)) };
+    public static TestHooks Starting(Func<ReplicaStart, ReplicaStart> altered) =>
+        TestHooks.Default with { Participant = start => new Replica(altered(start)) };
 }

@@ -4,13 +4,13 @@ namespace FlowSim.Tests.Oracles;
 /// <param name="honest">The keeper inside.</param>
 /// <param name="built">What becomes of a payload that it builds.</param>
 internal sealed class PlantedKeeper(IEngine honest, Func<Payload.Main, Payload.Main> built)
-    : IEngine, IPayloads, IStandings, IBeaconKeys
+    : IEngine, IPayloads, IEjectionStatus, IBeaconKeys
 {
     public object? Saved => honest.Saved;
 
     /// <summary>Every node has the bug.</summary>
-    public static Seams Everywhere(Func<Payload.Main, Payload.Main> built) =>
-        Seams.Default with { Keeper = (_, honest) => new PlantedKeeper(honest, built) };
+    public static TestHooks Everywhere(Func<Payload.Main, Payload.Main> built) =>
+        TestHooks.Default with { Keeper = (_, honest) => new PlantedKeeper(honest, built) };
 
     public void Start(SimTime now, Effects into) => honest.Start(now, into);
 
@@ -23,7 +23,7 @@ internal sealed class PlantedKeeper(IEngine honest, Func<Payload.Main, Payload.M
 
     public void OnCall(SimTime now, ClientCall call, Effects into) => honest.OnCall(now, call, into);
 
-    public Worth WorthOf(Message message) => honest.WorthOf(message);
+    public FilterResult WorthOf(Message message) => honest.WorthOf(message);
 
     public void Incorporated(SimTime now, Block block, Effects into) => honest.Incorporated(now, block, into);
 
@@ -39,7 +39,7 @@ internal sealed class PlantedKeeper(IEngine honest, Func<Payload.Main, Payload.M
 
     public bool IsAccepted(Block block, Effects into) => ((IPayloads)honest).IsAccepted(block, into);
 
-    public bool IsEjected(NodeId node, Block asOf) => ((IStandings)honest).IsEjected(node, asOf);
+    public bool IsEjected(NodeId node, Block asOf) => ((IEjectionStatus)honest).IsEjected(node, asOf);
 
     public bool Holds(View view) => ((IBeaconKeys)honest).Holds(view);
 }

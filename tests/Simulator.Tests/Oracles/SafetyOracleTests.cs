@@ -26,7 +26,7 @@ public sealed class SafetyOracleTests
     };
 
     /// <summary>After a restart the replica does not know what it has signed.</summary>
-    private static readonly Seams Forgetful = Plant.Starting(start => start with
+    private static readonly TestHooks Forgetful = Plant.Starting(start => start with
     {
         Disk = start.Disk with { Safety = new SafetyData(new View(0), new View(0), null) },
     });
@@ -119,13 +119,13 @@ public sealed class SafetyOracleTests
             notice.GetType() == certificate ? [notice, notice] : [notice]));
 
     /// <summary>Replicas of either half hardly count those of the other.</summary>
-    private static Seams Selfish => Plant.Starting(start =>
+    private static TestHooks Selfish => Plant.Starting(start =>
     {
         bool isFirstHalf = start.Self.Index < 4;
         IReadOnlyList<NodeSpec> counted =
         [
             .. Parted.Nodes.Select((node, i) => i < 4 == isFirstHalf ? node : node with { Weight = 1 }),
         ];
-        return start with { Epochs = KnownEpochs.Planned(counted, Parted.Epochs, new Luck(1)) };
+        return start with { Epochs = KnownEpochs.Planned(counted, Parted.Epochs, new KeyedRandom(1)) };
     });
 }

@@ -28,7 +28,7 @@ public sealed class SporkOracleTests
 
     [Test]
     public void ViewsAdvance_holds_those_who_have_begun_anew() => Assert.That(Watched.Break<ViewsAdvance>(
-        World, Seams.Default with
+        World, TestHooks.Default with
         {
             Participant = start => start.Disk.Finalized.Height.Value == 0
                 ? new Replica(start)
@@ -51,7 +51,7 @@ public sealed class SporkOracleTests
     [Test]
     public void NoConflictingSeals_is_broken_by_another_seal_than_before_the_root()
     {
-        var oracle = new NoConflictingSeals(new Cast(World));
+        var oracle = new NoConflictingSeals(new CheckedNodes(World));
         Block parent = Block.Root(new View(1));
         Payload.Main payload = Sealing(parent, 1);
         Block last = Block.On(new View(2), parent, QuorumCertificate.Trusted(parent.View, parent.Id), new NodeId(0), 0,
@@ -75,7 +75,7 @@ public sealed class SporkOracleTests
         Block root = Block.RootOn(Block.Root(default), spec.Epochs[1].FirstView, Sealing(Block.Root(default), 1));
         var works = new Notice.OfCluster(new ClusterId(cluster),
             new Notice.Built(Block.RootOf(new ClusterId(cluster)), SimTime.Zero));
-        var oracle = new ClusterChains(new Cast(spec));
+        var oracle = new ClusterChains(new CheckedNodes(spec));
         Assert.That(() => oracle.On(At(works)), Throws.TypeOf<InvariantViolation>());
         oracle.On(At(new Notice.Bootstrapped(root)));
         Assert.That(oracle.Hears, Does.Contain(typeof(Notice.Bootstrapped)));

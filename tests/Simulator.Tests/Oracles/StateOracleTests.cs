@@ -119,7 +119,7 @@ public sealed class StateOracleTests
                 : [notice])), Does.Contain("by the epoch schedule"));
 
     /// <summary>Every replica says that it finalizes blocks with other epochs than they have.</summary>
-    private static Seams Finalizing(Func<Block, EpochState, EpochState> altered) => Plant.Saying(notice =>
+    private static TestHooks Finalizing(Func<Block, EpochState, EpochState> altered) => Plant.Saying(notice =>
         notice is Notice.Finalized { Block: var block }
             ? [new Notice.Finalized(With(block, epochs => altered(block, epochs)))] : [notice]);
 

@@ -25,8 +25,8 @@ public sealed class SuccessionTests
     [Test]
     public void Liveness_is_owed_by_the_committee_at_work()
     {
-        var cast = new Cast(NextIsDown);
-        var calm = new Calm(cast);
+        var cast = new CheckedNodes(NextIsDown);
+        var calm = new Stabilization(cast);
         Assert.That(calm.IsLivenessOwed);
         calm.Succeed(cast.CommitteeAt(new View(Old))!, SimTime.FromSeconds(32));
         Assert.That(calm.IsLivenessOwed, Is.False, "two of four are down");
@@ -66,7 +66,7 @@ public sealed class SuccessionTests
     [Test]
     public void A_certificate_of_an_epoch_that_nobody_committed_is_found()
     {
-        var cast = new Cast(World, [CommittedEpoch.Planned(World.Nodes, World.Epochs, new Luck(World.Seed))[0]]);
+        var cast = new CheckedNodes(World, [CommittedEpoch.Planned(World.Nodes, World.Epochs, new KeyedRandom(World.Seed))[0]]);
         InvariantViolation? broken = Assert.Throws<InvariantViolation>(
             () => Simulation.Run(World, [new OracleDispatcher(cast, [new CertificatesAddUp(cast)])]));
         Assert.That(broken!.Message, Does.StartWith("certificates-add-up at ")
@@ -76,8 +76,8 @@ public sealed class SuccessionTests
     [Test]
     public void Safety_is_owed_up_to_the_epoch_of_a_committee_of_liars()
     {
-        RunSpec spec = World with { Liars = [new Liar.VoteWithholder(CorrectRuns.Of(8, 5, 6))] };
-        var cast = new Cast(spec);
+        RunSpec spec = World with { Liars = [new ByzantineBehaviour.VoteWithholder(CorrectRuns.Of(8, 5, 6))] };
+        var cast = new CheckedNodes(spec);
         Assert.That(cast.IsSafetyOwed(new View(Old - 1)));
         Assert.That(cast.IsSafetyOwed(new View(Old)), Is.False);
     }

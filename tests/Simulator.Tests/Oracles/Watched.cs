@@ -4,7 +4,7 @@ namespace FlowSim.Tests.Oracles;
 internal static class Watched
 {
     /// <summary>The line with which one oracle alone ends a run.</summary>
-    public static string Break<T>(RunSpec spec, Seams planted)
+    public static string Break<T>(RunSpec spec, TestHooks planted)
         where T : Oracle
     {
         OracleDispatcher alone = OracleCatalogue.Watching(spec, OracleCatalogue.Of(spec), oracle => oracle is T);

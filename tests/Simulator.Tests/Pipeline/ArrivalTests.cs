@@ -51,8 +51,8 @@ internal sealed class ArrivalTests
 
     private static List<(double At, int Node, ulong Id)> Calls(Workload workload, ulong seed = 1)
     {
-        var agenda = new Agenda(new TimingWheel());
-        var arrivals = new Arrivals(agenda, workload, Nodes, new Luck(seed));
+        var agenda = new EventScheduler(new TimingWheel());
+        var arrivals = new Arrivals(agenda, workload, Nodes, new KeyedRandom(seed));
         arrivals.Begin();
         List<(double, int, ulong)> calls = [];
         while (agenda.TryPop(SimTime.FromSeconds(1_000), out Event due))

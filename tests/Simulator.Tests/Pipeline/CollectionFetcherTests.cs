@@ -132,7 +132,7 @@ public sealed class CollectionFetcherTests
     }
 
     private static CollectionFetcher Fetcher() =>
-        new(new Luck(1).For("guarantor"), Four, Ten, SimDuration.FromSeconds(1));
+        new(new KeyedRandom(1).For("guarantor"), Four, Ten, SimDuration.FromSeconds(1));
 
     private static Guarantee Of(ulong collection, params int[] guarantors) =>
         new(new Collection(new CollectionId(collection), [], default, default), default, default,

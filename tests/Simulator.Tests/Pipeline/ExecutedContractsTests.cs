@@ -50,7 +50,7 @@ public sealed class ExecutedContractsTests
         Block block = On(Root, State);
         Driven node = Node();
         var query = new Message.Pipeline.ContractQuery(block.Id, 5);
-        Assert.That(node.Engine.WorthOf(query), Is.EqualTo(Worth.Reading));
+        Assert.That(node.Engine.WorthOf(query), Is.EqualTo(FilterResult.Reading));
         node.Hear(query, 3).Certify(block).FinishAll().Hear(query, 3);
         ExecutionResult result = node.Said<Notice.Executed>().Single().Result;
         Assert.That(node.SentOf<Message.Pipeline.ContractAnswer>().Select(s => (s.To, s.Message)), Is.EqualTo(new[]
@@ -146,7 +146,7 @@ public sealed class ExecutedContractsTests
         var roster = new FlowSim.Pipeline.Roster(SomeContracts.Nodes, NodeSpec.Keys(SomeContracts.Nodes));
         var start = new FlowSim.Pipeline.EngineStart(new NodeId(self), Root,
             Disk.Bootstrapped(Root) with { Engine = written }, written is not null,
-            new Ledger(new Archive(Root, SomeContracts.Nodes.Length)), roster, new Luck(1));
+            new Ledger(new Archive(Root, SomeContracts.Nodes.Length)), roster, new KeyedRandom(1));
         return new Driven(new ExecutionEngine(start, spec ?? ExecutionSpec.FlowGo, SomeResults.Machine(behaviour)))
             .Start();
     }

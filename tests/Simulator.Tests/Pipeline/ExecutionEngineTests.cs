@@ -6,7 +6,7 @@ public sealed class ExecutionEngineTests
 {
     private const int Self = 8;
 
-    private static readonly Luck.Purpose Sensitivity = new Luck(1).For("sensitive chunk");
+    private static readonly KeyedRandom.Purpose Sensitivity = new KeyedRandom(1).For("sensitive chunk");
 
     [Test]
     public void A_block_waits_for_its_parents_state_and_for_all_its_collections()

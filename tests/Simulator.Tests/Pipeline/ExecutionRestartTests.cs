@@ -26,7 +26,7 @@ internal sealed class ExecutionRestartTests
         {
             Assert.That(second.Jobs.Single(), place == LedgerPlace.Service
                 ? Is.TypeOf<Job.ReachLedger>() : Is.TypeOf<Job.LoadState>());
-            Assert.That(second.Engine.WorthOf(script), Is.EqualTo(Worth.Nothing));
+            Assert.That(second.Engine.WorthOf(script), Is.EqualTo(FilterResult.Nothing));
         });
         second.FinishAll().Hear(script);
 

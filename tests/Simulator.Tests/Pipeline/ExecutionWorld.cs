@@ -34,7 +34,7 @@ internal static class ExecutionWorld
         return heard;
     }
 
-    public static Seams Seams(Func<IEngine, IEngine>? planted = null) => FlowSim.Seams.Default with
+    public static TestHooks Seams(Func<IEngine, IEngine>? planted = null) => FlowSim.TestHooks.Default with
     {
         Engine = (start, engine) => start.Roster.RoleOf(start.Self) switch
         {

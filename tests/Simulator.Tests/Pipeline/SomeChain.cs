@@ -19,7 +19,7 @@ internal static class SomeChain
     /// <summary>What a node starts from, at first or with what its engine has written.</summary>
     public static EngineStart Start(int node, object? written = null) => new(new NodeId(node), Root,
         Disk.Bootstrapped(Root) with { Engine = written }, written is not null,
-        new Ledger(new Archive(Root, Nodes.Length)), Roster, new Luck(1));
+        new Ledger(new Archive(Root, Nodes.Length)), Roster, new KeyedRandom(1));
 
     /// <summary>A chain of blocks without payload on top of another block, a view each.</summary>
     public static Block[] Line(Block parent, int length, ulong salt = 0)

@@ -3,7 +3,7 @@ namespace FlowSim.Tests.Pipeline;
 /// <summary>Results of blocks, blocks that bring them to a chain, and verifiers that judge them.</summary>
 internal static class SomeResults
 {
-    public static readonly Luck.Purpose Sensitivity = new Luck(1).For("sensitive chunk");
+    public static readonly KeyedRandom.Purpose Sensitivity = new KeyedRandom(1).For("sensitive chunk");
 
     public static VirtualMachine Machine(Behaviour behaviour = default) => new(behaviour, Sensitivity);
 

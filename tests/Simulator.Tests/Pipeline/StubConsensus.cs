@@ -53,8 +53,8 @@ internal sealed class StubConsensus(IReadOnlyList<NodeId> guarantors) : IEngine,
     {
     }
 
-    public Worth WorthOf(Message message) =>
-        message is Message.Pipeline.Receipt ? Worth.Reading : Worth.NothingEver;
+    public FilterResult WorthOf(Message message) =>
+        message is Message.Pipeline.Receipt ? FilterResult.Reading : FilterResult.NothingEver;
 
     /// <summary>A collection of one transaction.</summary>
     private static Collection CollectionOf(ulong draw, Block reference) => Collection.Of(
@@ -96,7 +96,7 @@ internal sealed class StubConsensus(IReadOnlyList<NodeId> guarantors) : IEngine,
         {
         }
 
-        public Worth WorthOf(Message message) =>
-            message is Message.Pipeline.CollectionRequest ? Worth.Reading : Worth.NothingEver;
+        public FilterResult WorthOf(Message message) =>
+            message is Message.Pipeline.CollectionRequest ? FilterResult.Reading : FilterResult.NothingEver;
     }
 }

@@ -102,10 +102,10 @@ public sealed class VerificationEngineTests
         Driven node = Verifier(Busy).Finalize(Executing, First).PassTo(SimTime.FromSeconds(1));
         (_, Message.Pipeline.ChunkDataRequest asked) = node.SentOf<Message.Pipeline.ChunkDataRequest>().First();
         var response = new Message.Pipeline.ChunkDataResponse(asked.ResultId, asked.Chunk, 1, asked.Nonce);
-        Assert.That(node.Engine.WorthOf(response), Is.EqualTo(Worth.Reading));
+        Assert.That(node.Engine.WorthOf(response), Is.EqualTo(FilterResult.Reading));
         node.Hear(response).Hear(response);
         Assert.That(node.Jobs, Is.EqualTo(new[] { new Job.Verify(Result, asked.Chunk) }));
-        Assert.That(node.Engine.WorthOf(response), Is.EqualTo(Worth.Nothing));
+        Assert.That(node.Engine.WorthOf(response), Is.EqualTo(FilterResult.Nothing));
         node.FinishAll().Hear(response);
         Assert.That(node.Jobs, Is.Empty);
     }

@@ -68,7 +68,7 @@ public sealed class EpochPropertyTests
         {
             KeyValueSnapshot parent = SomeEpochs.In((EpochPhase)phase);
             ServiceEvent[] events = [.. kinds.Select(kind => Event(kind, parent.Epochs))];
-            Evolved after = parent.After(100 + views, events);
+            TransitionResult after = parent.After(100 + views, events);
             return after.Outcomes.Count(o => o.Fault == EpochEventFault.None
                 && events[o.Event] is ServiceEvent.EpochRecover) <= 1;
         });
@@ -83,7 +83,7 @@ public sealed class EpochPropertyTests
             view += gap;
             EpochState parent = state.Epochs;
             ServiceEvent[] events = [.. kinds.Select(kind => Event(kind, parent))];
-            Evolved after = state.After(view, events);
+            TransitionResult after = state.After(view, events);
             List<ServiceEvent> processed =
                 [.. after.Outcomes.Where(o => o.Fault == EpochEventFault.None).Select(o => events[o.Event])];
             state = after.Snapshot;

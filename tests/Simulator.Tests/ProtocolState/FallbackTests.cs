@@ -89,7 +89,7 @@ internal sealed class FallbackTests
     [Test]
     public void Setups_and_commits_are_passed_over()
     {
-        Evolved after = Fallback.After(200, Next, SomeEpochs.Commit(Next));
+        TransitionResult after = Fallback.After(200, Next, SomeEpochs.Commit(Next));
         Assert.That(after.Snapshot, Is.SameAs(Fallback));
         Assert.That(after.Outcomes.Select(o => o.Fault), Is.All.EqualTo(EpochEventFault.NotInFallback));
         Assert.That(after.Outcomes, Has.Count.EqualTo(2));

@@ -40,5 +40,5 @@ public sealed class ReadinessTests
     }
 
     private static KeyValueSnapshot Next(KeyValueSnapshot parent, ulong view, int by, ulong version) =>
-        Evolution.Next(parent, new View(view), [], Newer, new Signal(new NodeId(by), version)).Snapshot;
+        StateTransition.Next(parent, new View(view), [], Newer, new Signal(new NodeId(by), version)).Snapshot;
 }

@@ -37,7 +37,7 @@ internal sealed class RecoveryTests
     [TestCaseSource(nameof(Invalid))]
     public void An_invalid_recovery_is_passed_over(EpochEventFault fault, ServiceEvent.EpochRecover recovery)
     {
-        Evolved after = Fallback.After(200, recovery);
+        TransitionResult after = Fallback.After(200, recovery);
         Assert.That(after.Snapshot, Is.SameAs(Fallback));
         Assert.That(after.Outcomes,
             Is.EqualTo(new[] { new EventOutcome(StateMachineKind.Epoch, 0, EventVerdict.InvalidEpochEvent, fault) }));
@@ -87,7 +87,7 @@ internal sealed class RecoveryTests
         ServiceEvent first = SomeEpochs.Recover(Setup);
         ServiceEvent other = SomeEpochs.Recover(SomeEpochs.Setup(2, Final + 1, length: 777));
 
-        Evolved after = Fallback.After(200, invalid, first, other, first);
+        TransitionResult after = Fallback.After(200, invalid, first, other, first);
 
         Assert.That(after.Snapshot.Epochs.Next!.Setup, Is.EqualTo(Setup));
         Assert.That(after.Outcomes.Select(o => o.Fault), Is.EqualTo(new[]

@@ -100,7 +100,7 @@ public sealed class SnapshotTests
             Fails(ProtocolStateFault.DiscontinuousSeals), "the first fault in the payload counts");
 
         static KeyValueSnapshot Evolve(params SealedEvents[] seals) =>
-            Evolution.Next(Root, new View(200), SealedEvents.InOrder(seals), VersionSupport.FlowGo).Snapshot;
+            StateTransition.Next(Root, new View(200), SealedEvents.InOrder(seals), VersionSupport.FlowGo).Snapshot;
     }
 
     [Test]

@@ -59,8 +59,8 @@ internal static class SomeEpochs
     }
 
     /// <summary>The state after a block with events of one seal.</summary>
-    public static Evolved After(this KeyValueSnapshot parent, ulong view, params ServiceEvent[] events) =>
-        Evolution.Next(parent, new View(view), events, VersionSupport.FlowGo);
+    public static TransitionResult After(this KeyValueSnapshot parent, ulong view, params ServiceEvent[] events) =>
+        StateTransition.Next(parent, new View(view), events, VersionSupport.FlowGo);
 
     /// <summary>The epochs after a block with events of one seal.</summary>
     public static EpochState EpochsAfter(this KeyValueSnapshot parent, ulong view, params ServiceEvent[] events) =>

@@ -99,7 +99,7 @@ internal sealed class Bench
 
     public ExecutionReceipt Receipt(int executor, ExecutionResult result) => new(Executors[executor], result);
 
-    public void Tell(Guarantee guarantee) => Tell(new Message.Pipeline.Pledge(guarantee));
+    public void Tell(Guarantee guarantee) => Tell(new Message.Pipeline.GuaranteeMessage(guarantee));
 
     public void Tell(int executor, ExecutionResult result) =>
         Tell(new Message.Pipeline.Receipt(Receipt(executor, result)));
@@ -170,5 +170,5 @@ internal sealed class Bench
     }
 
     private EngineStart StartFrom(Disk disk) => new(
-        new NodeId(0), Root, disk, false, new Ledger(new Archive(Root, 1)), roster, new Luck(1));
+        new NodeId(0), Root, disk, false, new Ledger(new Archive(Root, 1)), roster, new KeyedRandom(1));
 }

@@ -234,6 +234,6 @@ public sealed class BuilderTests
         bench.Tell(2, Bench.Execute(c, ofB));
         Assert.That(bench.Build(c)!.Receipts, Has.Count.EqualTo(1));
         Assert.That(bench.Engine.WorthOf(new Message.Pipeline.Receipt(bench.Receipt(0, ofB))),
-            Is.EqualTo(Worth.Nothing));
+            Is.EqualTo(FilterResult.Nothing));
     }
 }

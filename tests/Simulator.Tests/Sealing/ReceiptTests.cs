@@ -22,10 +22,10 @@ public sealed class ReceiptTests
     [Test]
     public void Receipt_is_kept_once()
     {
-        Assert.That(WorthOf(ofA), Is.EqualTo(Worth.Reading));
+        Assert.That(WorthOf(ofA), Is.EqualTo(FilterResult.Reading));
         bench.Tell(0, ofA);
         bench.Tell(0, ofA);
-        Assert.That(WorthOf(ofA), Is.EqualTo(Worth.Nothing));
+        Assert.That(WorthOf(ofA), Is.EqualTo(FilterResult.Nothing));
         Assert.That(bench.Build(b)!.Receipts, Has.Count.EqualTo(1));
     }
 
@@ -33,7 +33,7 @@ public sealed class ReceiptTests
     public void Receipt_waits_for_the_result_before()
     {
         bench.Tell(0, ofB);
-        Assert.That(WorthOf(ofB), Is.EqualTo(Worth.Nothing));
+        Assert.That(WorthOf(ofB), Is.EqualTo(FilterResult.Nothing));
         Assert.That(bench.Build(b)!.Receipts, Is.Empty);
         bench.Tell(1, ofA);
         Assert.That(bench.Build(b)!.Receipts.Select(r => r.Result), Is.EqualTo(new[] { ofA, ofB }));
@@ -82,9 +82,9 @@ public sealed class ReceiptTests
         Block c = bench.Join(Bench.On(b, receipts: [bench.Receipt(1, ofA)]));
         Block d = bench.Join(Bench.On(c));
         Block e = bench.Join(Bench.On(d, seals: [Bench.SealOf(ofA)]));
-        Assert.That(WorthOf(ofA), Is.EqualTo(Worth.Reading));
+        Assert.That(WorthOf(ofA), Is.EqualTo(FilterResult.Reading));
         bench.Finalize(e);
-        Assert.That(WorthOf(ofA), Is.EqualTo(Worth.NothingEver));
+        Assert.That(WorthOf(ofA), Is.EqualTo(FilterResult.NothingEver));
     }
 
     [Test]
@@ -200,6 +200,6 @@ public sealed class ReceiptTests
     private IEnumerable<Effect> Timers() => Enumerable.Range(0, bench.Said.Count).Select(i => bench.Said[i])
         .Where(effect => effect.Kind == EffectKind.SetEngineTimer);
 
-    private Worth WorthOf(ExecutionResult result) =>
+    private FilterResult WorthOf(ExecutionResult result) =>
         bench.Engine.WorthOf(new Message.Pipeline.Receipt(bench.Receipt(0, result)));
 }

@@ -70,12 +70,12 @@ public sealed class SealingOracleTests
     private static Seal Other(Seal seal) => seal with { Result = seal.Result with { Id = new ResultId(1) } };
 
     /// <summary>Consensus nodes whose rules are not those of the run.</summary>
-    private static Seams WithRules(RunSpec spec, Func<SealingSpec, SealingSpec> altered)
+    private static TestHooks WithRules(RunSpec spec, Func<SealingSpec, SealingSpec> altered)
     {
         var roster = new Roster(spec.Nodes, NodeSpec.Keys(spec.Nodes));
         var assignments = new ChunkAssignments(roster, spec.Pipeline!.Verification.PerChunk);
         var collections = new FinalizedCollections(Block.Root(spec.Epochs[0].FirstView));
-        return Seams.Default with
+        return TestHooks.Default with
         {
             Engine = (start, own) => own is ConsensusEngine
                 ? new ConsensusEngine(start, altered(spec.Pipeline.Sealing), assignments,
@@ -85,13 +85,13 @@ public sealed class SealingOracleTests
     }
 
     /// <summary>Nodes that see another last seal in the blocks that they finalize.</summary>
-    private static Seams SayingLastSeal(Func<Block, Seal, Seal> seen) => Plant.Saying(notice =>
+    private static TestHooks SayingLastSeal(Func<Block, Seal, Seal> seen) => Plant.Saying(notice =>
         notice is Notice.Finalized { Block: { Payload: Payload.Main main } block }
             ? [new Notice.Finalized(block with { Payload = main with { LastSeal = seen(block, main.LastSeal) } })]
             : [notice]);
 
     /// <summary>Leaders that change what they build, and replicas that take everything.</summary>
-    private static Seams Tampered(Func<Block, Payload.Main, Payload.Main> change) =>
+    private static TestHooks Tampered(Func<Block, Payload.Main, Payload.Main> change) =>
         Plant.Starting(start => start with { Payloads = new Tamperer(start.Payloads!, change) });
 
     private sealed class Tamperer(IPayloads honest, Func<Block, Payload.Main, Payload.Main> change) : IPayloads

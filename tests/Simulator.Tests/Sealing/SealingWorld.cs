@@ -45,7 +45,7 @@ internal static class SealingWorld
         },
     };
 
-    public static Heard Run(RunSpec spec, Seams? seams = null)
+    public static Heard Run(RunSpec spec, TestHooks? seams = null)
     {
         var heard = new Heard();
         RunResult result = Simulation.Run(spec, [heard, .. OracleCatalogue.All(spec)], seams);

@@ -63,14 +63,14 @@ internal sealed record Setting(
         EpochTiming[] few = [epochs[0] with { FinalView = new View((ulong)leaders.Length + 1) }];
         string key = string.Join(' ', nodes.Select(node => $"{node.Name}:{node.Weight}").Concat(leaders));
         ulong seed = Seeds.GetOrAdd(key, _ => SeedOf(nodes, few, leaders));
-        return KnownEpochs.Planned(nodes, epochs, new Luck(seed));
+        return KnownEpochs.Planned(nodes, epochs, new KeyedRandom(seed));
     }
 
     private static ulong SeedOf(IReadOnlyList<NodeSpec> nodes, EpochTiming[] epochs, string[] leaders)
     {
         for (ulong seed = 0; ; seed++)
         {
-            var known = KnownEpochs.Planned(nodes, epochs, new Luck(seed));
+            var known = KnownEpochs.Planned(nodes, epochs, new KeyedRandom(seed));
             string[] drawn =
                 [.. leaders.Select((_, i) => nodes[known.Leader(new View((ulong)i + 1))!.Value.Index].Name)];
             if (drawn.SequenceEqual(leaders, StringComparer.Ordinal)) return seed;

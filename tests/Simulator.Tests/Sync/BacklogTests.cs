@@ -50,7 +50,7 @@ public sealed class BacklogTests
             VerifyVote = Quantiles.Constant(64),
             VerifyTimeout = Quantiles.Constant(32),
         };
-        var processing = new Processing([costs], [], nodes, [1], new Luck(1));
+        var processing = new Processing([costs], [], nodes, [1], new KeyedRandom(1));
         Message message = MessageOf(kind);
         int taken = 0;
         while (processing.Checked(SimTime.Zero, 0, 0, message) != SimTime.Never) taken++;
@@ -80,7 +80,7 @@ public sealed class BacklogTests
     private static ICore Core(bool isConsensus, out Message.Proposal[] chain, ulong first = 1)
     {
         RunSpec spec = Some.World(7, views: 130_000);
-        var epochs = KnownEpochs.Planned(spec.Nodes, spec.Epochs, new Luck(1));
+        var epochs = KnownEpochs.Planned(spec.Nodes, spec.Epochs, new KeyedRandom(1));
         Block root = Block.Root(default);
         Block at = root with { View = new View(first - 1) };
         chain = new Message.Proposal[Blocks];
@@ -93,7 +93,7 @@ public sealed class BacklogTests
 
         var others = spec.Nodes.Select((_, i) => (new NodeId(i), (ulong)i)).Skip(1).ToArray();
         var table = new FlowSim.Sync.PeerTable(others);
-        var peers = new FlowSim.Sync.Peers(new Luck(1).For("peers"), () => table,
+        var peers = new FlowSim.Sync.Peers(new KeyedRandom(1).For("peers"), () => table,
             new NodeId(0));
         var sync = new SyncStart(spec.Sync!, new Ledger(new Archive(root, 1)), peers, SimDuration.Zero);
         var disk = Disk.Bootstrapped(root);

@@ -59,7 +59,7 @@ public sealed class BlockSyncTests
     private static BlockSync Holding(int blocks)
     {
         var table = new PeerTable([.. Enumerable.Range(0, 7).Select(i => (new NodeId(i), (ulong)i))]);
-        var peers = new Peers(new Luck(1).For("peers"), () => table, new NodeId(0));
+        var peers = new Peers(new KeyedRandom(1).For("peers"), () => table, new NodeId(0));
         var ledger = new Ledger(new Archive(Block.Root(default), 1));
         foreach (Message.Proposal proposal in Chain(blocks)) ledger.Append(proposal);
         return new BlockSync(new SyncStart(Config, ledger, peers, SimDuration.Zero), _ => null);

@@ -156,7 +156,7 @@ public sealed class ChainSyncTests
     {
         var all = Enumerable.Range(0, 94).Select(i => (new NodeId(i), (ulong)i)).ToArray();
         var table = new PeerTable(all);
-        var peers = new Peers(new Luck(1).For("peers"), () => table, new NodeId(0));
+        var peers = new Peers(new KeyedRandom(1).For("peers"), () => table, new NodeId(0));
         int[] chosen = new int[94];
         List<NodeId> three = [];
         for (ulong poll = 0; poll < 3_100; poll++)

@@ -18,7 +18,7 @@ public sealed class ForgottenParentTests
     {
         RunSpec spec = Stormy(seconds);
         Assert.That(FinalAfter(spec, SimTime.FromSeconds(700)), recovers ? Is.GreaterThan(20) : Is.Zero);
-        Assert.That(new Calm(new Cast(spec)).IsLivenessOwed, Is.EqualTo(recovers), "oracles know");
+        Assert.That(new Stabilization(new CheckedNodes(spec)).IsLivenessOwed, Is.EqualTo(recovers), "oracles know");
     }
 
     [Test]
@@ -49,7 +49,7 @@ public sealed class ForgottenParentTests
     /// <summary>The first view after some that begins four led by the first few nodes.</summary>
     private static View Led(RunSpec spec, int by)
     {
-        var cast = new Cast(spec);
+        var cast = new CheckedNodes(spec);
         return Enumerable.Range(12, 1_000).Select(view => new View((ulong)view)).First(view =>
             Enumerable.Range(0, 4).All(i => cast.Epochs.Leader(new View(view.Value + (ulong)i))!.Value.Index < by));
     }

@@ -115,7 +115,7 @@ public sealed class OverloadTests
         NodeSpec[] nodes = [.. Some.Nodes(1)];
         var slow = new NodeFault.Slow(
             new Window(SimTime.FromSeconds(1), SimTime.FromSeconds(6)), new NodeSet(1, [0]), 1_000_000_000);
-        var processing = new Processing([costs], [slow], nodes, [1], new Luck(1));
+        var processing = new Processing([costs], [slow], nodes, [1], new KeyedRandom(1));
         Message.Proposal proposal = new(Block.Root(default), null);
         Assert.That(processing.CheckEnd(SimTime.FromSeconds(1), 0, 0, proposal), Is.EqualTo(Milliseconds(6_005)));
         Assert.That(processing.CheckEnd(Milliseconds(995), 0, 0, proposal), Is.EqualTo(Milliseconds(6_000)));

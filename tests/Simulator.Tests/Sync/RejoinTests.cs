@@ -56,7 +56,7 @@ public sealed class RejoinTests
         const ulong LostView = 60;
         RunSpec spec = Small(120);
         SimTime lostAt = SimTime.Never;
-        Seams lossy = Seams.Default with
+        TestHooks lossy = TestHooks.Default with
         {
             Schedule = (in Delivery delivery) =>
             {

@@ -3,13 +3,13 @@ namespace FlowSim.Tests.Upgrades;
 /// <summary>Upgrades at a height at which nodes of all roles stop, each role so many blocks beyond it.</summary>
 public sealed class AllRolesAtHeightsTests
 {
-    private static readonly Stretch AtOnce = new(0, 0);
+    private static readonly StopRange AtOnce = new(0, 0);
 
     /// <summary>Consensus nodes come last, one after the other: four of them may spare one.</summary>
     [Test]
     public void One_after_the_other_costs_no_finality()
     {
-        List<TraceEvent> run = Run(new RoleStops(new Stretch(5, 5), new Stretch(5, 44), AtOnce, new Stretch(0, 30)));
+        List<TraceEvent> run = Run(new RoleStops(new StopRange(5, 5), new StopRange(5, 44), AtOnce, new StopRange(0, 30)));
         Assert.Multiple(() =>
         {
             Assert.That(run.Who<Notice.StoppedAtBoundary>(),

@@ -60,7 +60,7 @@ public sealed class BeaconFlagTests
     /// <summary>The first height with a chunk that some node executed by the new rules.</summary>
     private static ulong FirstInNewWay(List<TraceEvent> run)
     {
-        Luck.Purpose sensitivity = new Luck(1).For("sensitive chunk");
+        KeyedRandom.Purpose sensitivity = new KeyedRandom(1).For("sensitive chunk");
         return run.Select(e => e.Notice).OfType<Notice.Executed>().Select(n => n.Result)
             .Where(result => result.Chunks.Any(chunk =>
                 Behaviour.Specified.Execute(sensitivity, chunk.Start, chunk.Content) != chunk.End))

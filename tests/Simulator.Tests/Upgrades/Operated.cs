@@ -15,12 +15,12 @@ internal sealed class Operated
     public Operated(UpgradeSpec spec, IReadOnlyList<NodeSpec> nodes, ulong seed = 1, Ledger? chain = null)
     {
         Installations = new Installations(spec.Images, spec.Initial, nodes.Count);
-        var luck = new Luck(seed);
+        var luck = new KeyedRandom(seed);
         operations = new Operations(spec, nodes, Installations, _ => chain, node => Faults.GetValueOrDefault(node),
             (_, _) => true, luck, Give, (_, _, notice) => notices.Add(notice));
         for (int node = 0; node < nodes.Count; node++) Start(SimTime.Zero, node);
         operations.Begin();
-        new Accidents(nodes, luck, operations, Give).Begin(null, spec.Operators.Crashes, (_, _) => false);
+        new RandomCrashes(nodes, luck, operations, Give).Begin(null, spec.Operators.Crashes, (_, _) => false);
         if (spec.Operators.Restores is { } rate)
             new RandomRestores(rate, spec, nodes, luck, operations, Give, (_, _) => false).Begin();
         operations.BeginRestarts(SimDuration.FromSeconds(1), luck, (_, _) => false);
@@ -56,16 +56,16 @@ internal sealed class Operated
         return this;
     }
 
-    private void Give(SimTime at, int node, Order due) => Add(at, () => CarryOut(at, node, due));
+    private void Give(SimTime at, int node, NodeCommand due) => Add(at, () => CarryOut(at, node, due));
 
     private void Add(SimTime at, Action act) => agenda.Enqueue(act, (at, order++));
 
-    private void CarryOut(SimTime at, int node, Order due)
+    private void CarryOut(SimTime at, int node, NodeCommand due)
     {
-        if (due is Order.Install) Install(at, node, due.Image);
-        else if (due is Order.Start) Start(at, node);
-        else if (due is Order.Stop stop) Stop(at, node, stop.Cause);
-        else if (due is Order.Attend attend) attend.Act(at);
+        if (due is NodeCommand.Install) Install(at, node, due.Image);
+        else if (due is NodeCommand.Start) Start(at, node);
+        else if (due is NodeCommand.Stop stop) Stop(at, node, stop.Cause);
+        else if (due is NodeCommand.Attend attend) attend.Act(at);
     }
 
     private void Install(SimTime at, int node, int image)

@@ -63,7 +63,7 @@ public sealed class ParameterTests
         View[] from = [new(150), new(190)];
         KeyValueSnapshot state = SomeEpochs.In(EpochPhase.Staking) with { FinalizationSafetyThreshold = 20 };
         foreach (int number in (int[])[first, second])
-            state = Evolution.Next(state, new View(110), [new ServiceEvent.SetParameters(number, from[number])],
+            state = StateTransition.Next(state, new View(110), [new ServiceEvent.SetParameters(number, from[number])],
                 VersionSupport.FlowGo).Snapshot;
         Assert.That(new ulong[] { 149, 150, 189, 190 }.Select(view => state.Parameters!.In(new View(view))),
             Is.EqualTo(new int?[] { null, 0, 0, 1 }));

@@ -88,7 +88,7 @@ public sealed class ProtocolVersionTests
             .. new Strategy[]
             {
                 new HeightCoordinatedUpgrade(), ByVersion, new RollingUpgrade(),
-                new HeightCoordinatedUpgrade(BeaconKnowledge.MemoryOnly, new RoleStops(Verification: default(Stretch))),
+                new HeightCoordinatedUpgrade(BeaconKnowledge.MemoryOnly, new RoleStops(Verification: default(StopRange))),
             }.Select(strategy => Simulation.Run(StrategyWorld.Spec(strategy, StrategyWorld.TheBoundary) with
             {
                 Stop = new StopCondition(new View(150), SimTime.FromSeconds(39)),
@@ -106,7 +106,7 @@ public sealed class ProtocolVersionTests
     /// <summary>Those of them in whose execution the specified behaviour counted.</summary>
     private static IEnumerable<ulong> Specified(List<TraceEvent> run)
     {
-        Luck.Purpose sensitivity = new Luck(1).For("sensitive chunk");
+        KeyedRandom.Purpose sensitivity = new KeyedRandom(1).For("sensitive chunk");
         return Executed(run).Where(e => e.Result.Chunks.All(chunk =>
             Behaviour.Specified.Execute(sensitivity, chunk.Start, chunk.Content) == chunk.End)).Select(e => e.View);
     }

@@ -82,7 +82,7 @@ public sealed class RolloutTests
         {
             Nodes = All(nodes),
             Pace = new Pace.Habits(
-                [new Habit(500_000, Quantiles.Constant(1)), new Habit(300_000, Quantiles.Constant(2))]),
+                [new AdoptionClass(500_000, Quantiles.Constant(1)), new AdoptionClass(300_000, Quantiles.Constant(2))]),
         });
         Assert.That(plan.Wave(0).Count(s => s.After.Nanoseconds == 1), Is.EqualTo(1_000).Within(100));
         Assert.That(plan.Wave(0).Count(s => s.After.Nanoseconds == 2), Is.EqualTo(600).Within(100));
@@ -180,7 +180,7 @@ public sealed class RolloutTests
     private static Operated Run(Rollout rollout) => SomeUpgrade.Run(With(rollout));
 
     private static RolloutPlan Plan(NodeSpec[] nodes, Rollout rollout, ulong seed = 1) =>
-        new(rollout, SomeUpgrade.Spec with { Operators = OperatorSpec.Assumed }, nodes, new Luck(seed));
+        new(rollout, SomeUpgrade.Spec with { Operators = OperatorSpec.Assumed }, nodes, new KeyedRandom(seed));
 
     private static NodeSpec[] Population(int count) => Population([.. Enumerable.Repeat(100UL, count)]);
 

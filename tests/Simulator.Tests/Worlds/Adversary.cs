@@ -14,9 +14,9 @@ namespace FlowSim.Tests.Worlds;
 internal sealed record Adversary(
     ulong Seed, long SpellMs, int Sides, int LossPercent, long WorstDelayMs, SimTime CalmFrom)
 {
-    private readonly Luck.Purpose side = new Luck(Seed).For("adversary: side");
-    private readonly Luck.Purpose loss = new Luck(Seed).For("adversary: loss");
-    private readonly Luck.Purpose delay = new Luck(Seed).For("adversary: delay");
+    private readonly KeyedRandom.Purpose side = new KeyedRandom(Seed).For("adversary: side");
+    private readonly KeyedRandom.Purpose loss = new KeyedRandom(Seed).For("adversary: loss");
+    private readonly KeyedRandom.Purpose delay = new KeyedRandom(Seed).For("adversary: delay");
 
     /// <summary>Whether messages may get lost at all.</summary>
     public bool Loses() => Sides > 1 || LossPercent > 0;
@@ -27,11 +27,11 @@ internal sealed record Adversary(
         ulong spell = (ulong)(delivery.Departure.Nanoseconds / SimDuration.NanosecondsPerMillisecond / SpellMs);
         ulong message = delivery.Message.Occasion;
         if (SideOf(delivery.From, spell) != SideOf(delivery.To, spell)) return SimTime.Never;
-        if (Luck.Below(loss.Draw((ulong)delivery.From, (ulong)delivery.To, message), 100) < LossPercent)
+        if (KeyedRandom.Below(loss.Draw((ulong)delivery.From, (ulong)delivery.To, message), 100) < LossPercent)
             return SimTime.Never;
-        long late = Luck.Below(delay.Draw((ulong)delivery.From, (ulong)delivery.To, message), WorstDelayMs + 1);
+        long late = KeyedRandom.Below(delay.Draw((ulong)delivery.From, (ulong)delivery.To, message), WorstDelayMs + 1);
         return delivery.Arrival + SimDuration.FromMilliseconds(late);
     }
 
-    private long SideOf(int node, ulong spell) => Luck.Below(side.Draw((ulong)node, spell), Sides);
+    private long SideOf(int node, ulong spell) => KeyedRandom.Below(side.Draw((ulong)node, spell), Sides);
 }

@@ -50,7 +50,7 @@ public sealed class CommitmentTests
         .Where(e => e.Node == replica).Select(e => e.Notice.Block.View.Value)];
 
     /// <summary>The first consensus nodes commit to a wrong state from some view on, and accept any.</summary>
-    private static Seams Wrong(int liars) => Seams.Default with
+    private static TestHooks Wrong(int liars) => TestHooks.Default with
     {
         Participant = start => new Replica(start.Self.Index < liars
             ? start with { Payloads = new Altered(start.Payloads!) }

@@ -35,7 +35,7 @@ public sealed class DeferredDeliveryTests
     [Test]
     public void Mail_that_spans_days_is_taken_in_order_of_arrival()
     {
-        var mailboxes = new Mailboxes(new Agenda(new TimingWheel()), 1);
+        var mailboxes = new Mailboxes(new EventScheduler(new TimingWheel()), 1);
         mailboxes.Limit(0, new Height(1));
         long[] seconds = [900_000, 5, 400_000, 5, 1, 2_000_000];
         for (int from = 0; from < seconds.Length; from++)
@@ -72,7 +72,7 @@ public sealed class DeferredDeliveryTests
     private static (string Seen, long Queued) Seen(RunSpec spec, bool batches)
     {
         var queue = new CountingQueue(batches);
-        RunResult result = Simulation.Run(spec, [], Seams.Default with { Queue = () => queue });
+        RunResult result = Simulation.Run(spec, [], TestHooks.Default with { Queue = () => queue });
         return ($"{result.Digest} {result.EndedAt} {string.Join(' ', result.ByKind)}", queue.Queued);
     }
 
@@ -87,7 +87,7 @@ public sealed class DeferredDeliveryTests
 
         public void Push(in Event entry)
         {
-            if (entry.Payload is Message.Pipeline.Receipt or Message.Pipeline.Pledge) Queued++;
+            if (entry.Payload is Message.Pipeline.Receipt or Message.Pipeline.GuaranteeMessage) Queued++;
             wheel.Push(entry);
         }
 

@@ -44,7 +44,7 @@ public sealed class DeterminismTests
         var delivered = new TraceDigest();
         RunResult a = Simulation.Run(spec, [new Listener(entry => Add(entry, spared))]);
         RunResult b = Simulation.Run(spec, [new Listener(entry => Add(entry, delivered))],
-            Seams.Default with { Schedule = (in Delivery d) => d.Arrival });
+            TestHooks.Default with { Schedule = (in Delivery d) => d.Arrival });
         Assert.That(spared.Text, Is.EqualTo(delivered.Text));
         Assert.That(a.Events, Is.LessThan(b.Events), "some copies must have been spared");
     }
@@ -119,7 +119,7 @@ public sealed class DeterminismTests
     private static SimDuration[] Latencies(NetworkSpec network, IReadOnlyList<NodeSpec> nodes, int shift)
     {
         ulong[] keys = [.. nodes.Select(n => Mix64.OfText(n.Name))];
-        var links = new Links(network with { UplinkBitsPerSecond = 0 }, nodes, keys, new Luck(1));
+        var links = new Links(network with { UplinkBitsPerSecond = 0 }, nodes, keys, new KeyedRandom(1));
         var vote = new Message.Vote(new View(5), default, new NodeId(shift), true);
         Links.Sending sending = links.Begin(shift, vote);
         return [.. Enumerable.Range(shift, nodes.Count - shift).Select(to =>

@@ -155,12 +155,12 @@ internal sealed class EjectedRolesTests
             if (after.Epochs.Phase != EpochPhase.Staking) inNextPhase.Add(entry.Node.Index);
         }
 
-        public void On(in Passage passage)
+        public void On(in DeliveryEvent passage)
         {
             if (passage.From != ejected.Index || passage.To == ejected.Index || passage.Message.IsCall
                 || !knowing.Contains(passage.To)) return;
-            if (passage.Stage == PassageStage.Ignored) ThrownAway++;
-            if (passage.Stage != PassageStage.Taken) return;
+            if (passage.Stage == DeliveryStage.Ignored) ThrownAway++;
+            if (passage.Stage != DeliveryStage.Taken) return;
             if (inNextPhase.Contains(passage.To)) TakenAfterPhase++;
             else TakenBeforePhase++;
         }

@@ -10,7 +10,7 @@ public sealed class EpochCrossingTests
     public void A_disjoint_committee_takes_over_at_the_first_view_of_its_epoch()
     {
         RunSpec spec = World(8, old: [0, 1, 2, 3], next: [4, 5, 6, 7]);
-        NodeProgress run = Run(spec, Seams.Default);
+        NodeProgress run = Run(spec, TestHooks.Default);
         Assert.That(Voters(run, first: 0, final: LastOld), Is.EqualTo(new[] { 0, 1, 2, 3 }));
         Assert.That(Voters(run, first: LastOld + 1, final: 79), Is.EqualTo(new[] { 4, 5, 6, 7 }));
         Assert.That(Leaders(run, first: 1, final: LastOld), Is.SubsetOf(new[] { 0, 1, 2, 3 }));
@@ -22,8 +22,8 @@ public sealed class EpochCrossingTests
     public void Votes_of_the_last_view_are_the_old_committees_and_the_new_leader_counts_them()
     {
         RunSpec spec = World(8, old: [0, 1, 2, 3], next: [4, 5, 6, 7]);
-        var epochs = KnownEpochs.Planned(spec.Nodes, spec.Epochs, new Luck(spec.Seed));
-        NodeProgress run = Run(spec, Seams.Default);
+        var epochs = KnownEpochs.Planned(spec.Nodes, spec.Epochs, new KeyedRandom(spec.Seed));
+        NodeProgress run = Run(spec, TestHooks.Default);
         var (_, by, assembled) = run.Of<Notice.QcAssembled>().Single(e => e.Notice.Qc.View.Value == LastOld);
         Assert.That(new NodeId(by), Is.EqualTo(epochs.Leader(new View(LastOld + 1))));
         Assert.That(by, Is.GreaterThan(3));
@@ -34,7 +34,7 @@ public sealed class EpochCrossingTests
     public void One_member_for_another_changes_nothing_for_the_rest()
     {
         RunSpec spec = World(5, old: [0, 1, 2, 3], next: [1, 2, 3, 4]);
-        NodeProgress run = Run(spec, Seams.Default);
+        NodeProgress run = Run(spec, TestHooks.Default);
         Assert.That(Voters(run, first: 0, final: LastOld), Is.EqualTo(new[] { 0, 1, 2, 3 }));
         Assert.That(Voters(run, first: LastOld + 1, final: 79), Is.EqualTo(new[] { 1, 2, 3, 4 }));
         Assert.That(run.LeastFinalView(Enumerable.Range(0, 5)), Is.GreaterThan(60));
@@ -84,7 +84,7 @@ public sealed class EpochCrossingTests
         Assert.That(GaveUp(run, LastOld), Is.EqualTo(new[] { 0, 1, 2, 3 }));
     }
 
-    private static NodeProgress Run(RunSpec spec, Seams seams)
+    private static NodeProgress Run(RunSpec spec, TestHooks seams)
     {
         var progress = new NodeProgress();
         Simulation.Run(spec, [progress, .. OracleCatalogue.All(spec)], seams);
@@ -92,12 +92,12 @@ public sealed class EpochCrossingTests
     }
 
     /// <summary>Replicas with a book of their own, told by a listener of finality.</summary>
-    private static Seams Learning(RunSpec spec, ulong commitAt, ulong finalBefore = LastOld, ulong extendAt = 0)
+    private static TestHooks Learning(RunSpec spec, ulong commitAt, ulong finalBefore = LastOld, ulong extendAt = 0)
     {
-        IReadOnlyList<CommittedEpoch> all = CommittedEpoch.Planned(spec.Nodes, spec.Epochs, new Luck(spec.Seed));
+        IReadOnlyList<CommittedEpoch> all = CommittedEpoch.Planned(spec.Nodes, spec.Epochs, new KeyedRandom(spec.Seed));
         EpochTiming whole = all[0].Timing;
         EpochTiming shorter = whole with { FinalView = new View(finalBefore) };
-        return Seams.Default with
+        return TestHooks.Default with
         {
             Participant = start =>
             {

@@ -19,7 +19,7 @@ internal sealed class EpochLife : IProbe
 
     public EpochState Epochs => ((KeyValueSnapshot)Head.State!).Epochs;
 
-    public static EpochLife Of(RunSpec spec, Seams? seams = null)
+    public static EpochLife Of(RunSpec spec, TestHooks? seams = null)
     {
         var life = new EpochLife();
         life.Digest = Simulation.Run(spec, [life], seams).Digest;

@@ -98,7 +98,7 @@ public sealed class FlowGoScenarioTests
     [Test]
     public void Two_of_seven_do_not_vote()
     {
-        RunSpec spec = World(7, Constant(1_000)) with { Liars = [new Liar.VoteWithholder(new NodeSet(7, [0, 1]))] };
+        RunSpec spec = World(7, Constant(1_000)) with { Liars = [new ByzantineBehaviour.VoteWithholder(new NodeSet(7, [0, 1]))] };
         Assert.That(NodeProgress.Of(spec).LeastFinalView(Nodes(7)), Is.GreaterThanOrEqualTo(30));
     }
 
@@ -133,20 +133,20 @@ public sealed class FlowGoScenarioTests
     [Test]
     public void A_tenth_of_all_messages_is_lost([Range(1, 5)] int seed)
     {
-        Luck.Purpose loss = new Luck((ulong)seed).For("scenario: loss");
+        KeyedRandom.Purpose loss = new KeyedRandom((ulong)seed).For("scenario: loss");
         ulong sent = 0;
         NodeProgress run = NodeProgress.Of(Compliance(4), (in Delivery d) =>
-            Luck.Below(loss.Draw(sent++), 10) == 0 ? SimTime.Never : d.Arrival);
+            KeyedRandom.Below(loss.Draw(sent++), 10) == 0 ? SimTime.Never : d.Arrival);
         Assert.That(run.LeastFinalCount(Nodes(4)), Is.GreaterThanOrEqualTo(10));
     }
 
     [Test]
     public void All_messages_are_late_by_a_tenth_to_half_of_the_timeout([Range(1, 5)] int seed)
     {
-        Luck.Purpose delay = new Luck((ulong)seed).For("scenario: delay");
+        KeyedRandom.Purpose delay = new KeyedRandom((ulong)seed).For("scenario: delay");
         ulong sent = 0;
         NodeProgress run = NodeProgress.Of(Compliance(4), (in Delivery d) => d.Arrival + Milliseconds(
-            ComplianceTimeoutMs / 10 + Luck.Below(delay.Draw(sent++), ComplianceTimeoutMs * 4 / 10 + 1)));
+            ComplianceTimeoutMs / 10 + KeyedRandom.Below(delay.Draw(sent++), ComplianceTimeoutMs * 4 / 10 + 1)));
         Assert.That(run.LeastFinalCount(Nodes(4)), Is.GreaterThanOrEqualTo(30));
     }
 
@@ -204,7 +204,7 @@ public sealed class FlowGoScenarioTests
         MaxRebroadcastInterval = Milliseconds(ComplianceTimeoutMs),
     });
 
-    private static readonly Seams FirstViewAtOnce = Plant.Everywhere((now, effect, into) =>
+    private static readonly TestHooks FirstViewAtOnce = Plant.Everywhere((now, effect, into) =>
     {
         if (effect is { Kind: EffectKind.Publish, Payload: Message.Proposal { Block.View.Value: 1 } first })
             into.Publish(first, now);

@@ -41,7 +41,7 @@ public sealed class LongAbsenceTests
             if (entry.Node.Index == Access && entry.At > Back && entry.At < SimTime.FromSeconds(1_390))
                 ordered.UnionWith(main.Guarantees.Select(guarantee => guarantee.CollectionId));
         });
-        Simulation.Run(Spec, [.. OracleCatalogue.All(Spec), watch], Seams.Default with
+        Simulation.Run(Spec, [.. OracleCatalogue.All(Spec), watch], TestHooks.Default with
         {
             Schedule = (in Delivery delivery) =>
             {

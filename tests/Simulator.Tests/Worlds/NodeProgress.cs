@@ -6,10 +6,10 @@ internal sealed class NodeProgress : IProbe
     private readonly OneChain agreement = new();
     private readonly List<TraceEvent> heard = [];
 
-    public static NodeProgress Of(RunSpec spec, DeliverySchedule? schedule = null, Seams? seams = null)
+    public static NodeProgress Of(RunSpec spec, DeliverySchedule? schedule = null, TestHooks? seams = null)
     {
         var progress = new NodeProgress();
-        Simulation.Run(spec, [progress], (seams ?? Seams.Default) with { Schedule = schedule });
+        Simulation.Run(spec, [progress], (seams ?? TestHooks.Default) with { Schedule = schedule });
         return progress;
     }
 

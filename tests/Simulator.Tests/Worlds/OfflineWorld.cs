@@ -46,7 +46,7 @@ internal sealed class OfflineWorld
             Stop = new StopCondition(new View(views + 10), SimTime.FromSeconds(3 * (long)views)),
         };
         for (int i = 0; i < offline; i++) isOffline[i] = true;
-        epochs = KnownEpochs.Planned(spec.Nodes, spec.Epochs, new Luck(seed));
+        epochs = KnownEpochs.Planned(spec.Nodes, spec.Epochs, new KeyedRandom(seed));
         Views = views;
         EndedAt = Simulation.Run(spec, [new Listener(Hear)]).EndedAt.TotalSeconds;
     }

@@ -53,7 +53,7 @@ public sealed class OutageTests
     [Test]
     public void Calm_does_not_wait_for_their_end()
     {
-        Calm calm = new(new Cast(World(Usual)));
+        Stabilization calm = new(new CheckedNodes(World(Usual)));
         Assert.That((calm.From, calm.OwedFrom), Is.EqualTo((SimTime.Zero, SimTime.Zero)));
     }
 

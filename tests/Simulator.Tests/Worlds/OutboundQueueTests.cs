@@ -112,9 +112,9 @@ public sealed class OutboundQueueTests
             if (entry.Notice is Notice.Dropped { Message: Message.Timeout }) dropped.Add(entry.Node.Index);
         }
 
-        public void On(in Passage passage)
+        public void On(in DeliveryEvent passage)
         {
-            if (passage is { Message: Message.Timeout, Stage: PassageStage.Sent })
+            if (passage is { Message: Message.Timeout, Stage: DeliveryStage.Sent })
                 begun.Add((passage.From, passage.Message));
         }
     }

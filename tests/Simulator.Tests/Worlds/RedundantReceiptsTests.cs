@@ -71,7 +71,7 @@ public sealed class RedundantReceiptsTests
     /// <summary>The only node of an audience. Times are in seconds.</summary>
     private sealed class Receiver
     {
-        private readonly Agenda agenda = new(new TimingWheel());
+        private readonly EventScheduler agenda = new(new TimingWheel());
         private readonly RedundantReceipts receipts;
         private readonly ReceiptUse use;
 

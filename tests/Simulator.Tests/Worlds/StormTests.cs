@@ -22,8 +22,8 @@ public sealed class StormTests
         {
             var late = new FinalSince(world.CalmFrom());
             RunSpec spec = world.Spec();
-            var cast = new Cast(world.Declared());
-            var calm = new Calm(cast);
+            var cast = new CheckedNodes(world.Declared());
+            var calm = new Stabilization(cast);
             var laggards = new LaggardsCatchUp(cast, calm);
             var owed = new FinalSince(calm.OwedFrom);
             RunResult once = Simulation.Run(spec, [new OneChain(), late, owed, new OracleDispatcher(cast, [laggards]),
@@ -114,7 +114,7 @@ public sealed class StormTests
 
         public int Laggards => laggards;
 
-        public void Count(Calm calm, LaggardsCatchUp oracle, SimTime end)
+        public void Count(Stabilization calm, LaggardsCatchUp oracle, SimTime end)
         {
             bool isOwed = calm.IsLivenessOwed && end > calm.OwedFrom + calm.LongestView;
             if (isOwed) Interlocked.Increment(ref views);

@@ -75,9 +75,9 @@ internal sealed record StormyWorld(
         };
     }
 
-    public Seams Seams(System.Func<ReplicaStart, ICore>? participant = null) => FlowSim.Seams.Default with
+    public TestHooks Seams(System.Func<ReplicaStart, ICore>? participant = null) => FlowSim.TestHooks.Default with
     {
-        Participant = participant ?? FlowSim.Seams.Default.Participant,
+        Participant = participant ?? FlowSim.TestHooks.Default.Participant,
         Schedule = Adversary.Schedule,
     };
 
@@ -107,13 +107,13 @@ internal sealed record StormyWorld(
         yield return new NodeFault.Skew(chaos, Set(spec, Indexes(Troubles, "skew")), SimDuration.FromSeconds(5));
     }
 
-    private IEnumerable<Liar> LiarsOf(RunSpec spec)
+    private IEnumerable<ByzantineBehaviour> LiarsOf(RunSpec spec)
     {
-        yield return new Liar.VoteWithholder(Set(spec, Indexes(Liars, "votes")));
-        yield return new Liar.SelectiveSender(Set(spec, Indexes(Liars, "some")),
+        yield return new ByzantineBehaviour.VoteWithholder(Set(spec, Indexes(Liars, "votes")));
+        yield return new ByzantineBehaviour.SelectiveSender(Set(spec, Indexes(Liars, "some")),
             Set(spec, Enumerable.Range(0, Members).Where(i => i % 4 != 3)));
-        yield return new Liar.LateLeader(Set(spec, Indexes(Liars, "late")), SimDuration.FromMilliseconds(100));
-        yield return new Liar.TimeoutSpammer(Set(spec, Indexes(Liars, "spam")), SimDuration.FromMilliseconds(500));
+        yield return new ByzantineBehaviour.LateLeader(Set(spec, Indexes(Liars, "late")), SimDuration.FromMilliseconds(100));
+        yield return new ByzantineBehaviour.TimeoutSpammer(Set(spec, Indexes(Liars, "spam")), SimDuration.FromMilliseconds(500));
     }
 
     private static NodeSet Set(RunSpec spec, IEnumerable<int> nodes) => new(spec.Nodes.Count, nodes);

@@ -35,7 +35,7 @@ public sealed class ThirdTests
     private static (View View, NodeId Signer) AVoteOnItsWay(RunSpec spec)
     {
         var votes = new System.Collections.Generic.List<(View View, NodeId Signer)>();
-        Simulation.Run(spec, [], Seams.Default with
+        Simulation.Run(spec, [], TestHooks.Default with
         {
             Schedule = (in Delivery d) =>
             {
@@ -65,7 +65,7 @@ public sealed class ThirdTests
         Simulation.Run(spec, [new Listener(e =>
         {
             if (e.Notice is Notice.Finalized(var block)) highest = View.Max(highest, block.View);
-        })], Seams.Default with { Schedule = schedule });
+        })], TestHooks.Default with { Schedule = schedule });
         return highest;
     }
 
@@ -74,7 +74,7 @@ public sealed class ThirdTests
         bool isFinal = false;
         Simulation.Run(spec, [new Listener(e =>
             isFinal |= e.Notice is Notice.Finalized(var block) && block.View == view)],
-            Seams.Default with { Schedule = schedule });
+            TestHooks.Default with { Schedule = schedule });
         return isFinal;
     }
 }

@@ -103,7 +103,7 @@ public sealed class TimeoutInboxTests
         {
             notices.Add(0, (ulong)entry.At.Nanoseconds, (ulong)entry.Node.Index, 0);
             entry.Notice.Into(notices);
-        })], Seams.Default with { Queue = () => queue });
+        })], TestHooks.Default with { Queue = () => queue });
         return ($"{result.Digest} {notices.Text} {result.EndedAt} {string.Join(' ', result.ByKind)}",
             queue.Pushed);
     }

@@ -144,7 +144,7 @@ internal sealed class WrongBehaviourTests
     public void All_wrong_alike_seal_what_is_wrong_in_silence()
     {
         FiveRoles run = FiveRoles.Run(FiveRoles.Wrong(4, 6, Always));
-        Luck.Purpose chance = new Luck(run.Seed).For("sensitive chunk");
+        KeyedRandom.Purpose chance = new KeyedRandom(run.Seed).For("sensitive chunk");
         Assert.Multiple(() =>
         {
             Assert.That(run.Seals, Has.Count.GreaterThan(90));

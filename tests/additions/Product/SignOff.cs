@@ -13,6 +13,6 @@ internal static class SignOff
         Range = new("sign-off", "the wait for a sign-off", 3),
     };
 
-    public static YamlMapping Added(Values study, YamlMapping operators) => operators.With("downtime",
+    public static YamlMapping Added(SectionReader study, YamlMapping operators) => operators.With("downtime",
         InputPath.Scaled(operators.Find("downtime")!, time => time + study.Or(Key, SimDuration.Zero)));
 }

@@ -91,7 +91,7 @@ internal sealed partial class ReplayCrashes(string name)
             : $"block{(last is "and" ? "s" : "")} {string.Join(", ", names[..^1])} {last} {names[^1]}";
     }
 
-    private ScenarioException Error(int line, string what, string otherwise) => new Place(name, line, 1).Error(
+    private ScenarioException Error(int line, string what, string otherwise) => new SourcePosition(name, line, 1).Error(
         $"{what}. That would crash execution nodes, and no upgrade procedure helps: fix the release first. "
             + otherwise);
 }

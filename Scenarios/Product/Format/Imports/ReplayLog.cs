@@ -69,7 +69,7 @@ internal sealed record ReplayLog(ChangedChunks System, ChangedChunks User)
         .Select(one => Invariant($"{one.Changed} {one.Total} {one.Low} {one.High}"))) + "\n");
 
     /// <summary>The log that a scenario names. Each is read from disk once.</summary>
-    public static ReplayLog Of(YamlScalar mention, Closure files)
+    public static ReplayLog Of(YamlScalar mention, SourceFiles files)
     {
         using MemoryStream digest = new(files.Digest(mention, (log, name) => ReplayLogReader.Read(log, name).Digest));
         return ReplayLogReader.Read(digest, mention.Text);
@@ -78,12 +78,12 @@ internal sealed record ReplayLog(ChangedChunks System, ChangedChunks User)
     /// <summary>
     /// Writes each log's values beside its key in a file or scenario, so that they override and vary like typed ones.
     /// </summary>
-    public static YamlNode Applied(YamlNode node, Closure files) => Applied(node, "", files);
+    public static YamlNode Applied(YamlNode node, SourceFiles files) => Applied(node, "", files);
 
     public string Text(string name) =>
         $"Measured in {name}: the release changed {System.Text("system")} and {User.Text("user")}.";
 
-    private static YamlNode Applied(YamlNode node, string under, Closure files)
+    private static YamlNode Applied(YamlNode node, string under, SourceFiles files)
     {
         if (node is YamlList list)
         {
@@ -98,7 +98,7 @@ internal sealed record ReplayLog(ChangedChunks System, ChangedChunks User)
             node = keys = under is "sets" ? OverrideLayer.OfSet(keys) : OverrideLayer.OfVariant(keys);
         if (under is "change" && keys.Find(Key.Key) is YamlScalar { SaysNothing: false } mention)
         {
-            ReplayLog log = Of(new Values(keys).Placed(Key), files);
+            ReplayLog log = Of(new SectionReader(keys).Placed(Key), files);
             YamlNode Or(string key, string value) =>
                 keys.Find(key) is { SaysNothing: false } own ? own : Yaml.At(mention.At, value)!;
             (string share, string system) = (StudyFormat.Changed.Key, ImageFormat.SystemChunk.Key);

@@ -213,7 +213,7 @@ internal sealed class ReplayLogReader
     private ScenarioException Missing(long height) => Error(Invariant($"a chunk of block {height} is missing; {Whole}")
         + ", at the default --loglevel");
 
-    private ScenarioException Error(string message) => new Place(name, line, 1).Error(message);
+    private ScenarioException Error(string message) => new SourcePosition(name, line, 1).Error(message);
 
     private sealed class Block
     {

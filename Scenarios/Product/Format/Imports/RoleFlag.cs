@@ -115,8 +115,8 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
 
     /// <summary>The flag that an unknown name probably misspells; null if none.</summary>
     public static RoleFlag? Meant(string name) => name.Length > 100 ? null
-        : All.FirstOrDefault(flag => Nearest.Distance(flag.Name, name) <= 2 || Nearest.IsSame(flag.Name, name)
-            || (flag.Name.StartsWith(name, StringComparison.Ordinal) && Nearest.IsSame(flag.Field.Key, name)));
+        : All.FirstOrDefault(flag => Suggestions.Distance(flag.Name, name) <= 2 || Suggestions.IsSame(flag.Name, name)
+            || (flag.Name.StartsWith(name, StringComparison.Ordinal) && Suggestions.IsSame(flag.Field.Key, name)));
 
     /// <summary>The key's value for a value of the flag.</summary>
     public YamlScalar ValueOf(YamlScalar pasted) => pasted with { Text = Meaning(pasted.Text) };
@@ -140,7 +140,7 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
 
     /// <summary>An error's message without its position.</summary>
     public static string ReasonOf(ScenarioException wrong) => wrong.At is var (file, line, column)
-        ? wrong.Message.Replace($"{new Place(file, line, column)}: ", "")
+        ? wrong.Message.Replace($"{new SourcePosition(file, line, column)}: ", "")
         : wrong.Message;
 
     private static RoleFlag OfPipeline(string name, string? key = null) =>
@@ -154,8 +154,8 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
     private object Plain(YamlNode value) => Field.Shape switch
     {
         _ when IsBoolean && Scalars.Truth.Takes(value) => Scalars.Truth.Read(value),
-        Shape<long> whole when whole.Takes(value) => whole.Read(value),
-        Shape<SimDuration> time when time.Takes(value) => time.Read(value),
+        YamlShape<long> whole when whole.Takes(value) => whole.Read(value),
+        YamlShape<SimDuration> time when time.Takes(value) => time.Read(value),
         _ => FlowText.Of(value),
     };
 }

@@ -56,7 +56,7 @@ internal static partial class Applies
     public static RunCondition InSelectedProcedure => new("a selected procedure has the setting",
         "no selected procedure has that setting", "select such a 'procedure', or remove the setting",
         use => (use.Spec.Upgrade?.Procedures ?? []).SelectMany(one => one.Settings)
-            .Any(one => Nearest.IsSame(one.Name, use.Row!)))
+            .Any(one => Suggestions.IsSame(one.Name, use.Row!)))
     { IsPerRow = true };
 
     public static RunCondition WithDowntimeOf(Role role) => new("operators may restart a node of this role",

@@ -86,7 +86,7 @@ internal sealed record BoundEnd(string Key, YamlScalar Written, YamlScalar Amoun
 
 /// <summary>Adds the spellings of a <see cref="BoundEnd"/> to the shape of an amount.</summary>
 /// <param name="isSide">Whether it is <c>min</c> or <c>max</c>, which have a sign and may be open.</param>
-internal sealed class BoundEndShape(Shape amount, bool isSide) : Shape<YamlNode>
+internal sealed class BoundEndShape(YamlShape amount, bool isSide) : YamlShape<YamlNode>
 {
     public override string Expected => amount.Expected;
 

@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Spec">The conditions without their nodes, which depend on the seed; null if there are none.</param>
 /// <param name="Of">Selects the nodes that can have the bug; null for all.</param>
 /// <param name="Keys">The source YAML.</param>
-internal sealed record WrittenBugConditions(BugConditions? Spec, WrittenChoice? Of, YamlMapping Keys)
+internal sealed record WrittenBugConditions(BugConditions? Spec, WrittenSelector? Of, YamlMapping Keys)
 {
     /// <summary>The conditions in words, to follow "of chunks"; empty for none.</summary>
     public string Text => TextOf([this]);
@@ -51,8 +51,8 @@ internal sealed record WrittenBugConditions(BugConditions? Spec, WrittenChoice? 
 
     private bool MayHave(NodeSpec node) => Of is null || (node.Role == (Of.Role ?? node.Role)
         && node.Operator == (Of.Operator?.Text ?? node.Operator)
-        && Of.Names?.Any(name => Nearest.IsSame(name.Text, node.Name)) is not false
-        && !Of.Except.Any(name => Nearest.IsSame(name.Text, node.Name)));
+        && Of.Names?.Any(name => Suggestions.IsSame(name.Text, node.Name)) is not false
+        && !Of.Except.Any(name => Suggestions.IsSame(name.Text, node.Name)));
 }
 
 /// <summary>The keys that limit a bug to some processes, in an image's <c>bugs</c> and in a study's <c>bug</c>.
@@ -90,13 +90,13 @@ internal static class BugConditionFormat
         IsOnlyIfWritten = true,
     };
 
-    public static readonly Field<WrittenChoice> Of = new("of", Applies.Always, ChoiceFormat.Replaced,
+    public static readonly Field<WrittenSelector> Of = new("of", Applies.Always, SelectorFormat.Replaced,
         "The nodes that can have the bug, such as those with one platform or flag. A set's selector replaces the "
             + "scenario's, unless it has only 'count' or 'share'.", "all nodes");
 
     public static readonly Field[] Keys = [When, Memory, Share, Of];
 
-    public static WrittenBugConditions Read(Values at)
+    public static WrittenBugConditions Read(SectionReader at)
     {
         if (at.Has(Memory) && !at.Has(When))
             throw at.Error("'memory' says how long a process is cold; add 'when: cold' or 'when: warm'", Memory);

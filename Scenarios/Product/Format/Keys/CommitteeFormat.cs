@@ -69,12 +69,12 @@ internal static class CommitteeFormat
             throw at.Error($"'tune' searches with one network; write its size under 'nodes', and remove '{key}'");
         foreach (YamlMapping keys in scenario.Conditions.Select(condition => condition.World))
         {
-            if ((keys.Find(WorldFormat.Nodes.Key) as YamlScalar ?? count.UnderNodes(keys)) is { } size)
+            if ((keys.Find(ModelFormat.Nodes.Key) as YamlScalar ?? count.UnderNodes(keys)) is { } size)
                 throw size.At.Error($"'{key}' sets this count under every condition; remove one of the two");
         }
     }
 
-    private static int CountOf(Role role, WrittenSet set, WrittenNodes nodes) => (int)new Values(set.Counts)
+    private static int CountOf(Role role, WrittenSet set, WrittenNodes nodes) => (int)new SectionReader(set.Counts)
         .Or(CountKey.For(role).Field, nodes.Counts.FirstOrDefault(one => one.Role == role).Count);
 
     /// <summary>A set's overrides other than one count.</summary>

@@ -105,7 +105,7 @@ internal static class CompressionFormat
     }
 
     private static long? ParseFactor(string text) =>
-        Nearest.Same(text, [Auto]) is not null ? null
+        Suggestions.Same(text, [Auto]) is not null ? null
         : text.Any(char.IsDigit) ? Factor.Parse(text.TrimEnd('x', 'X', '×', ' '))
         : throw new FormatException($"'{text}' is not a factor; write 'auto', a number such as 20, or 1 for none");
 }

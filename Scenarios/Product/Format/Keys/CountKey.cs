@@ -29,7 +29,7 @@ internal sealed record CountKey(Role Role, Field<long> Field, string[] Guesses)
         string[] words = [.. key.Split('.', '-', '_', ' ').Except(Fillers, StringComparer.OrdinalIgnoreCase)];
         if (words is not [var word]) return null;
         return All.FirstOrDefault(one => one.Guesses.Append(NodesFormat.NameOf(one.Role))
-            .Any(name => Nearest.IsSame(name, word) || Nearest.IsSame($"{name}s", word)));
+            .Any(name => Suggestions.IsSame(name, word) || Suggestions.IsSame($"{name}s", word)));
     }
 
     /// <summary>The counts among the keys of a set.</summary>
@@ -38,7 +38,7 @@ internal sealed record CountKey(Role Role, Field<long> Field, string[] Guesses)
 
     /// <summary>The role's count under the <c>nodes</c> of a scenario or variant; null for none.</summary>
     public YamlNode? UnderNodes(YamlMapping keys) =>
-        (keys.Find(WorldFormat.Nodes.Key) as YamlMapping)?.Find(NodesFormat.NameOf(Role));
+        (keys.Find(ModelFormat.Nodes.Key) as YamlMapping)?.Find(NodesFormat.NameOf(Role));
 
     private static CountKey Of(Role role, params string[] guesses)
     {

@@ -51,7 +51,7 @@ internal static class DivergenceWindowFormat
             (Pause.Key, window.Pause > SimDuration.Zero ? window.Pause : null));
     }
 
-    private static DivergenceWindow Build(Values at)
+    private static DivergenceWindow Build(SectionReader at)
     {
         DivergenceWindow window = OfBlocks(at) with
         {
@@ -68,7 +68,7 @@ internal static class DivergenceWindowFormat
         return window;
     }
 
-    private static DivergenceWindow OfBlocks(Values at) =>
+    private static DivergenceWindow OfBlocks(SectionReader at) =>
         Closed(at.Get(During), at.Node(During)!) with { LastHeight = (ulong)at.Get(LastHeight) };
 
     private static DivergenceWindow OfTimes(Window window, YamlNode written) =>

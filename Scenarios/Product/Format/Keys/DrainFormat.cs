@@ -92,7 +92,7 @@ internal static class DrainFormat
         .OrderBy(act => act.Time).Select(act => act.Call).OfType<ContractCall.SetBoundary>()
         .Select(set => set.Boundary);
 
-    private static WrittenDrain Build(Values at)
+    private static WrittenDrain Build(SectionReader at)
     {
         T Of<T>(Field<T> key) => at.Has(key) ? at.Get(key) : key.Read(Yaml.Word(key.Default!));
         return new WrittenDrain(at.Only(Keys).With(Window.Key, at.Node(Window) ?? Yaml.At(at.At, Window.Default)),

@@ -49,7 +49,7 @@ internal static class GateFormat
 
     private static RolloutGate? Parse(string text)
     {
-        if (Nearest.Same(text, Words) is { } word)
+        if (Suggestions.Same(text, Words) is { } word)
             return Array.Find(Named, gate => gate.Word == word);
         try
         {

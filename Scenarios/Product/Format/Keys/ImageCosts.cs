@@ -19,10 +19,10 @@ internal sealed class ImageCosts
     private const string Expected =
         "a factor such as 1.5x, a duration such as 5ms, or one of {uniform}, {exponential}, {lognormal}";
 
-    private static readonly Shape<Func<Quantiles, Quantiles>> Replacement =
+    private static readonly YamlShape<Func<Quantiles, Quantiles>> Replacement =
         new MappedShape<Quantiles, Func<Quantiles, Quantiles>>(Distributions.OfDurations, (own, _) => _ => own);
 
-    private static readonly Shape<Func<Quantiles, Quantiles>> Cost = new EitherShape<Func<Quantiles, Quantiles>>(
+    private static readonly YamlShape<Func<Quantiles, Quantiles>> Cost = new EitherShape<Func<Quantiles, Quantiles>>(
         Expected, new MappedShape<string, Func<Quantiles, Quantiles>>(
             new ScalarShape<string>("a factor such as 1.5x, or a duration such as 5ms", text => text, ScalarSchema),
             FromScalar), null, Replacement)
@@ -49,7 +49,7 @@ internal sealed class ImageCosts
 
     private readonly (Setting<ProcessingSpec, Quantiles> Cost, Func<Quantiles, Quantiles> Change)[] changes;
 
-    private ImageCosts(Values at)
+    private ImageCosts(SectionReader at)
     {
         changes = [.. ProcessingFormat.Costs.Zip(Fields).Where(one => at.Has(one.Second))
             .Select(one => (one.First, at.Get(one.Second)))];

@@ -18,7 +18,7 @@ internal static class KeyHints
         if (wrong is not { Unknown: { } unknown, At: var (_, line, column) }) return wrong;
         YamlMapping? scenario = ((written as YamlMapping)?.Find("scenarios")?.Each ?? [written]).OfType<YamlMapping>()
             .LastOrDefault(one => (one.At.Line, one.At.Column).CompareTo((line, column)) <= 0);
-        return Home.Of(ScenarioFormat.Section, unknown.Key,
+        return KeyLocator.Of(ScenarioFormat.Section, unknown.Key,
             (above, key) => scenario is null || StudyConflicts.Allows(scenario, above, key)) is { } home
             ? wrong.Reworded($"{unknown.Said}; it belongs {home}"
                 + (unknown.Near is { } near ? $" (or did you mean '{near}'?)" : ""))
@@ -41,7 +41,7 @@ internal static class KeyHints
             return $"as for '{outer.Path}', {whole}";
         if (InInnerList(key) is { } inner) return $"did you mean '{inner.Path}'?";
         if (OwnProcedureFormat.HintFor(key) is { } setting) return setting;
-        key = key.Replace($"{WorldFormat.Parameters.Key}.", "");
+        key = key.Replace($"{ModelFormat.Parameters.Key}.", "");
         if (IsOfQuestion(key.Split('.')[0])) return "it changes no run; write a scenario for each value";
         InputPath[] meant = [.. InputList.All.Where(input =>
             $".{input.Path}".EndsWith($".{key}", StringComparison.Ordinal)
@@ -63,7 +63,7 @@ internal static class KeyHints
             .SelectMany(words => (string[])[words[^1], $"{words[^2]}.{words[^1]}"]).Distinct()
             .Where(tail => !tail.Contains('.') || tail.EndsWith($".{last}", StringComparison.Ordinal))
             .Where(tail => EntryPaths.Called(entry + tail) is not null)];
-        if ((Array.Find(tails, tail => tail.Contains('.')) ?? Nearest.Closest(last, tails)) is { } meant)
+        if ((Array.Find(tails, tail => tail.Contains('.')) ?? Suggestions.Closest(last, tails)) is { } meant)
             return $"did you mean '{entry}{meant}'?";
         return $"after '{list.Path}' come an entry's name, kind or number, and then one of its keys: "
             + string.Join(", ", list.Field.Shape.EntryForm!.Fields.Select(field => field.Key));
@@ -93,13 +93,13 @@ internal static class KeyHints
     private static string OfPath(string[] steps)
     {
         InputPath[] alike = [.. InputList.All.Where(input => input.Refusal is null && Resembles(steps, input))
-            .OrderBy(input => Nearest.Distance(steps[^1], input.Field.Key))
+            .OrderBy(input => Suggestions.Distance(steps[^1], input.Field.Key))
             .ThenBy(input => (input.IsCopy, input.Path.Length))];
         if (alike.Length > 0) return DidYouMean(alike[..1]);
         InputPath[] siblings = [.. InputList.All.Where(section => Resembles(steps[..^1], section))
             .OrderBy(section => (section.IsCopy, section.Path.Length)).Take(1).SelectMany(section => section.Parts)];
         return siblings.Length == 0 ? "no parameter has such a path ('flowsim schema' lists all)"
-            : Nearest.Allowed(string.Join('.', steps), [.. siblings.Select(input => input.Path)], "flowsim schema");
+            : Suggestions.Allowed(string.Join('.', steps), [.. siblings.Select(input => input.Path)], "flowsim schema");
     }
 
     private static bool Resembles(string[] steps, InputPath input)
@@ -109,7 +109,7 @@ internal static class KeyHints
 
         // The name of another section is no slip.
         static bool IsAmong(string step, string[] keys) => keys.Contains(step)
-            || (Nearest.Closest(step, keys) is not null
+            || (Suggestions.Closest(step, keys) is not null
                 && !InputList.All.Any(other => other.Field.Key == step));
     }
 

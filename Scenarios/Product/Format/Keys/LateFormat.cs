@@ -5,19 +5,19 @@ using FlowSim.Upgrades;
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>The selector of the late operators' nodes.</summary>
-internal sealed record LateSelector(WrittenChoice Choice, YamlNode Written);
+internal sealed record LateSelector(WrittenSelector Choice, YamlNode Written);
 
 /// <summary>The late operators of a study.</summary>
 /// <param name="Share">Their share, in millionths, unless <paramref name="Of"/> selects their nodes.</param>
 /// <param name="By">How long after the activation they act.</param>
-internal sealed record StudyLate(Place At, long Share, SimDuration By, LateSelector? Of = null);
+internal sealed record StudyLate(SourcePosition At, long Share, SimDuration By, LateSelector? Of = null);
 
 /// <summary>The late operators of an <c>upgrade</c>, before a seed has chosen them.</summary>
 /// <param name="Share">Their share, in millionths, unless <paramref name="Of"/> selects their nodes.</param>
 /// <param name="Roles">The roles whose nodes are concerned.</param>
 /// <param name="Plan">The remaining settings, with an empty node set.</param>
 internal sealed record WrittenLate(
-    Place At, long Share, IReadOnlyList<Role> Roles, Lateness Plan, LateSelector? Of = null);
+    SourcePosition At, long Share, IReadOnlyList<Role> Roles, Lateness Plan, LateSelector? Of = null);
 
 /// <summary>The key <c>late</c> of a study's rollout, and the key of <c>upgrade</c> that it expands to.</summary>
 internal static class LateFormat
@@ -37,8 +37,8 @@ internal static class LateFormat
     { Alias = Name, Label = "Late operators", Stops = "none 5..50/5%" };
 
     private static readonly Field<LateSelector> Of = new("of", Applies.Always,
-        new MappedShape<WrittenChoice, LateSelector>(
-            ChoiceFormat.Replaced, (choice, node) => new LateSelector(choice, node)),
+        new MappedShape<WrittenSelector, LateSelector>(
+            SelectorFormat.Replaced, (choice, node) => new LateSelector(choice, node)),
         "Instead of 'share': the nodes whose operators are late, such as { operator: big }. Only these nodes wait.");
 
     private static readonly Field<SimDuration> By = new("by", Applies.Always, Time, "How late they are.", "24h")
@@ -107,14 +107,14 @@ internal static class LateFormat
         return Share.Shape.Takes(Yaml.Word(text)) ? $"write '{Name}: {{ share: {text}, by: 1d }}'" : null;
     }
 
-    private static long ShareOf(Values at) => at.Or(Share, StudyFormat.Everything / 4);
+    private static long ShareOf(SectionReader at) => at.Or(Share, StudyFormat.Everything / 4);
 
-    private static SimDuration DelayOf(Values at) => at.Or(By, SimDuration.FromSeconds(86_400));
+    private static SimDuration DelayOf(SectionReader at) => at.Or(By, SimDuration.FromSeconds(86_400));
 
-    private static StudyLate? BuildInStudy(Values at) =>
+    private static StudyLate? BuildInStudy(SectionReader at) =>
         ShareOf(at) > 0 ? new StudyLate(at.At, ShareOf(at), DelayOf(at), at.Or(Of, null!)) : null;
 
-    private static WrittenLate? Build(Values at)
+    private static WrittenLate? Build(SectionReader at)
     {
         if (Array.FindAll<Field>([After, AfterHeight, AfterView], at.Has) is [var one, var other, ..])
             throw at.Error($"'{one.Key}' and '{other.Key}' are mutually exclusive; keep one", other);

@@ -75,7 +75,7 @@ internal static class MaxVersionFormat
     };
 
     /// <summary>Resolves a boundary's <c>max-version</c> against its minimum version; null if unset.</summary>
-    public static string? Of(Values boundary, SemanticVersion minimum)
+    public static string? Of(SectionReader boundary, SemanticVersion minimum)
     {
         string? maximum = boundary.Or(OfBoundary, null);
         if (maximum is Own) return minimum.ToMaximum();
@@ -103,7 +103,7 @@ internal static class MaxVersionFormat
         return hcu with
         {
             InitialMaxVersion = isExact ? first.WithoutBuild().ToString() : hcu.InitialMaxVersion ?? first.ToMaximum(),
-            Others = others with { Verification = others.Verification ?? default(Stretch) },
+            Others = others with { Verification = others.Verification ?? default(StopRange) },
         };
     }
 
@@ -123,13 +123,13 @@ internal static class MaxVersionFormat
         _ => Version(text),
     };
 
-    private static VersionCap CapOf(string text) => Nearest.Same(text, [Exact]) is not null ? VersionCap.Exact
+    private static VersionCap CapOf(string text) => Suggestions.Same(text, [Exact]) is not null ? VersionCap.Exact
         : !Scalars.Truth.Takes(Yaml.Word(text))
             ? throw new FormatException($"'{text}' is not a kind of maximum; allowed: true, false, {Exact}")
         : Scalars.Truth.Parse(text) ? VersionCap.Minor
         : VersionCap.None;
 
-    private static string Version(string text) => Nearest.Same(text, [Exact]) ??
+    private static string Version(string text) => Suggestions.Same(text, [Exact]) ??
         (ImageFormat.VersionIn(text) ?? ImageFormat.VersionIn(Regex.Replace(text.Trim(), @"\.[xX*]$", "") + ".0"))
             ?.ToMaximum() ?? throw new FormatException($"'{text}' is not {Expected}, or '{Exact}'");
 }

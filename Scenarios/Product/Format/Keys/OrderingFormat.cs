@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="At">Where it is written.</param>
 /// <param name="ForgetsBeacons">See <see cref="OrderingArm.ForgetsBeacons"/>.</param>
 /// <param name="SwapsVerifiers">See <see cref="OrderingArm.SwapsVerifiers"/>; null for the study's.</param>
-internal sealed record WrittenOrderings(Place At, bool ForgetsBeacons, bool? SwapsVerifiers);
+internal sealed record WrittenOrderings(SourcePosition At, bool ForgetsBeacons, bool? SwapsVerifiers);
 
 /// <summary>The <c>orderings</c> key of an <c>upgrade-study</c>.</summary>
 internal static class OrderingFormat

@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>A <c>procedure</c> as written.</summary>
 /// <param name="Code">The registered procedure.</param>
 /// <param name="Within">The time allowed for it; null if it is not written.</param>
-internal sealed record WrittenProcedure(UserRule Code, SimDuration? Within, Place At)
+internal sealed record WrittenProcedure(UserRule Code, SimDuration? Within, SourcePosition At)
 {
     /// <summary>The time allowed for it if no other key gives one.</summary>
     public SimDuration Time => Within ?? SimDuration.FromSeconds(300);
@@ -109,8 +109,8 @@ internal static class OwnProcedureFormat
     {
         UserRule[] known = [.. RuleRegistry.Of<IUpgradeProcedure>()];
         string[] names = [.. known.Select(own => own.Name)];
-        if (Nearest.Same(text, names) is { } name) return known[Array.IndexOf(names, name)];
-        if (Nearest.IsSame(text, Field.None)) return null;
+        if (Suggestions.Same(text, names) is { } name) return known[Array.IndexOf(names, name)];
+        if (Suggestions.IsSame(text, Field.None)) return null;
         if (StoredReading.IsActive) return RuleRegistry.Absent(text) with { IsProcedure = true };
         throw new FormatException(
             $"unknown procedure '{text}'; " + (known.Length > 0
@@ -132,7 +132,7 @@ internal static class OwnProcedureFormat
                 ? typeof(double)
                 : typeof(TimeSpan)));
         throw entry.Key.At.Error($"no procedure has the setting '{name}'; " + (SettingNames.Any()
-            ? Nearest.Allowed(name, [.. SettingNames])
+            ? Suggestions.Allowed(name, [.. SettingNames])
             : "declare it in the procedure's class, as in 'public int Blocks { get; set; } = 100;'"));
 
         double ValueAs(Type type) => Type.GetTypeCode(type) switch

@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Format;
 
 /// <summary>A parsed entry of <c>node-switches</c>.</summary>
 /// <param name="Written">The selector's source YAML.</param>
-internal sealed record WrittenNodeSwitches(WrittenChoice Of, YamlMapping Switches, YamlNode Written);
+internal sealed record WrittenNodeSwitches(WrittenSelector Of, YamlMapping Switches, YamlNode Written);
 
 /// <summary>The pipeline switches that single nodes and images override.</summary>
 internal static class OwnSwitchesFormat
@@ -51,7 +51,7 @@ internal static class OwnSwitchesFormat
         "Flags of the nodes that run this image, of any role: --name=value, separated by spaces.")
     { NoEstimateIf = _ => true };
 
-    private static readonly Field<WrittenChoice> Of = new("of", Applies.Always, ChoiceFormat.Section,
+    private static readonly Field<WrittenSelector> Of = new("of", Applies.Always, SelectorFormat.Section,
         "The nodes. If one role reads all the switches, 'role' defaults to it.", true);
 
     private static readonly Field<YamlMapping> OfNodes = new("switches", Applies.Always, Section,
@@ -74,7 +74,7 @@ internal static class OwnSwitchesFormat
     /// <exception cref="ScenarioException">They contradict each other or the pipeline.</exception>
     public static PipelineSpec Over(PipelineSpec spec, YamlMapping switches, Role role)
     {
-        Values own = new(switches with { Entries = [.. switches.Entries.Where(entry => ReaderOf(entry) == role)] });
+        SectionReader own = new(switches with { Entries = [.. switches.Entries.Where(entry => ReaderOf(entry) == role)] });
         return RoleSettings.Read(own, Settings.Read(own, spec));
     }
 
@@ -114,15 +114,15 @@ internal static class OwnSwitchesFormat
     }
 
     /// <summary>Checks each value. Their combinations depend on the other layers.</summary>
-    private static YamlMapping Checked(Values at)
+    private static YamlMapping Checked(SectionReader at)
     {
         Settings.Read(at, RoleSettings.Usual);
         return at.Only(Settings.Fields());
     }
 
-    private static WrittenNodeSwitches Entry(Values at)
+    private static WrittenNodeSwitches Entry(SectionReader at)
     {
-        (WrittenChoice of, YamlMapping switches) = (at.Get(Of), at.Get(OfNodes));
+        (WrittenSelector of, YamlMapping switches) = (at.Get(Of), at.Get(OfNodes));
         Role[] readers = [.. switches.Entries.Select(ReaderOf).Distinct()];
         if (of is { Names: null, Role: null } && readers is [var only]) of = of with { Role = only };
         return new WrittenNodeSwitches(of, switches, at.Node(Of)!);

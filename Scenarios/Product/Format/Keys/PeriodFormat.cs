@@ -24,11 +24,11 @@ internal static class PeriodFormat
         if (text.Split(RunPeriods.Separator, 2, StringSplitOptions.TrimEntries) is not [var name, var written])
         {
             bool hasPeriod = Array.Exists(Periods, one => text.EndsWith(one, StringComparison.OrdinalIgnoreCase));
-            return (hasPeriod ? Nearest.Same(text, Names) : null) ?? parsePlain(text);
+            return (hasPeriod ? Suggestions.Same(text, Names) : null) ?? parsePlain(text);
         }
 
         // A released spelling may have a colon in the place of a hyphen.
-        if (Nearest.Same(text, [.. MetricCatalogue.Known.Select(metric => metric.Name)]) is { } whole) return whole;
+        if (Suggestions.Same(text, [.. MetricCatalogue.Known.Select(metric => metric.Name)]) is { } whole) return whole;
         string latency = parsePlain(name);
         if (!PeriodMetrics.HasPeriods(latency))
         {
@@ -37,7 +37,7 @@ internal static class PeriodFormat
         }
 
         string[] own = PeriodsOf(latency);
-        return Nearest.Same(written, own) is { } period ? $"{latency}:{period}"
+        return Suggestions.Same(written, own) is { } period ? $"{latency}:{period}"
             : throw new FormatException($"'{written}' is not a period of {latency}; write one of "
                 + string.Join(", ", own));
     }

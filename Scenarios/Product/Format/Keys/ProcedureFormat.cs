@@ -9,10 +9,10 @@ internal sealed record StudyProcedure
     public bool IsByOperator { get; init; }
 
     /// <summary>Where <c>verifiers: by-operator</c> is written; null if it is not.</summary>
-    public Place? ByOperatorAt { get; init; }
+    public SourcePosition? ByOperatorAt { get; init; }
 
     /// <summary>Where <c>verifiers: like-execution</c> is written; null if it is not.</summary>
-    public Place? SelfStopAt { get; init; }
+    public SourcePosition? SelfStopAt { get; init; }
 
     /// <summary>The period around the upgrade height in which operators restart verification nodes, in real time.
     /// Without an end, it lasts for each node's own swap delay.</summary>
@@ -38,7 +38,7 @@ internal sealed record StudyProcedure
 }
 
 /// <summary>Numbers of execution and verification nodes, and where they are written.</summary>
-internal sealed record NodeCounts(int Execution, int Verification, Place At)
+internal sealed record NodeCounts(int Execution, int Verification, SourcePosition At)
 {
     public static readonly IReadOnlyList<Role> Roles = [Role.Execution, Role.Verification];
 
@@ -118,7 +118,7 @@ internal static class ProcedureFormat
     private static (SimDuration Before, SimDuration? After) UsualRestarts =>
         (OldPlanning.VerifierRestarts ?? SimDuration.Zero, OldPlanning.VerifierRestarts);
 
-    public static StudyProcedure Of(Values study)
+    public static StudyProcedure Of(SectionReader study)
     {
         (NodeCounts? early, SimDuration by) = study.Or(Early, default);
         if (study.Or(DrainFormat.Key, null) is not null && !study.Or(Verifiers, true))
@@ -145,7 +145,7 @@ internal static class ProcedureFormat
         };
     }
 
-    private static NodeCounts? CountsOf(Values at) => at.Or(Execution, 0) + at.Or(Verification, 0) == 0
+    private static NodeCounts? CountsOf(SectionReader at) => at.Or(Execution, 0) + at.Or(Verification, 0) == 0
         ? null
         : new NodeCounts((int)at.Or(Execution, 0), (int)at.Or(Verification, 0), at.At);
 }

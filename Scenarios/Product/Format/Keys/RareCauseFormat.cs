@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Event">A restore or a restart; an upgrade for <c>unsafe-orderings</c>.</param>
 /// <param name="Role">The role of the affected node.</param>
 /// <param name="SeedsWithout">The number of seeds without the event; null for the default.</param>
-internal sealed record WrittenRareCause(Place At, CaseKind Event, Role Role, int? SeedsWithout)
+internal sealed record WrittenRareCause(SourcePosition At, CaseKind Event, Role Role, int? SeedsWithout)
 {
     public bool IsOrderings => Event == CaseKind.Upgrade;
 
@@ -95,7 +95,7 @@ internal static class RareCauseFormat
             + "event, each is replaced by a seed under which the event occurs.", "none")
     { SharedBecause = "it chooses the seeds, which all sets share" };
 
-    private static WrittenRareCause Build(Values at)
+    private static WrittenRareCause Build(SectionReader at)
     {
         bool isByWeight = at.Or(Allocation, "") is ByWeight;
         if (at.Get(Event) is Orderings) return OfOrderings(at, isByWeight);
@@ -111,7 +111,7 @@ internal static class RareCauseFormat
             : new WrittenRareCause(at.At, kind, role, at.Has(SeedsWithout) ? (int)at.Get(SeedsWithout) : null);
     }
 
-    private static WrittenRareCause OfOrderings(Values at, bool isByWeight)
+    private static WrittenRareCause OfOrderings(SectionReader at, bool isByWeight)
     {
         if (at.Or(RoleName, "execution") is not "execution")
             throw at.Error($"{Orderings} screens execution nodes only; remove 'role'", RoleName);

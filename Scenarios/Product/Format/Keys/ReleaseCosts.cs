@@ -25,7 +25,7 @@ internal sealed record ReleaseCosts(ImageCosts? Processing, Quantiles? StartUp, 
         Yaml.Mapping((ImageFormat.Costs.Key, Processing?.Written), (ImageFormat.StartUp.Key, WrittenStartUp))
             .With(WrittenSwitches ?? Yaml.Mapping());
 
-    public static ReleaseCosts Of(Values at) => new(
+    public static ReleaseCosts Of(SectionReader at) => new(
         at.Or(ImageFormat.Costs, null!) is { Written.Entries.Count: > 0 } costs ? costs : null,
         at.Or(ImageFormat.StartUp, null!), at.Node(ImageFormat.StartUp))
     {

@@ -15,7 +15,7 @@ internal static class ReleaseRules
         [StrategySetup.Rolling, StrategySetup.ProtocolVersion];
 
     /// <summary>The rules as written; null for none.</summary>
-    public static YamlMapping? Of(Values change) =>
+    public static YamlMapping? Of(SectionReader change) =>
         change.Layer(Key) is YamlMapping { Entries.Count: > 0 } rules ? rules : null;
 
     /// <summary>Checks that every strategy can roll out the study's consensus rules.</summary>
@@ -29,7 +29,7 @@ internal static class ReleaseRules
 
     /// <summary>The consensus rules as YAML keys of the new image.</summary>
     public static YamlMapping OfImage(YamlMapping? rules, StrategySetup strategy) => Yaml.Mapping(
-        (WorldFormat.Parameters.Key, rules is null ? null : Yaml.Mapping((Key.Key,
+        (ModelFormat.Parameters.Key, rules is null ? null : Yaml.Mapping((Key.Key,
             rules.With(RulesFormat.From.Key, IsVersioned(strategy) ? StrategySetup.NewProtocolVersion : null)))));
 
     private static bool IsVersioned(StrategySetup strategy) =>

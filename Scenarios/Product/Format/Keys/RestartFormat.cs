@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="For">The time offline; null for the downtime.</param>
 /// <param name="Of">The selector, parsed and as written; null for all nodes.</param>
 internal sealed record StudyRestarts(
-    Place At, SimDuration? Every, SimDuration? For, (WrittenChoice Choice, YamlNode Text)? Of)
+    SourcePosition At, SimDuration? Every, SimDuration? For, (WrittenSelector Choice, YamlNode Text)? Of)
 {
     /// <summary>Whether <c>returns-with</c> is written without <c>every</c> and <c>for</c>, so that nodes restart
     /// at the default rate.</summary>
@@ -28,7 +28,7 @@ internal sealed record StudyRestarts(
 /// <param name="Of">The selector; null for all nodes.</param>
 /// <param name="Image">The image that operators install; null for none.</param>
 /// <param name="Plan">The remaining settings, with an empty node set.</param>
-internal sealed record WrittenRestarts(Place At, WrittenChoice? Of, YamlScalar? Image, RestartPlan Plan);
+internal sealed record WrittenRestarts(SourcePosition At, WrittenSelector? Of, YamlScalar? Image, RestartPlan Plan);
 
 /// <summary>The key <c>restarts</c> of a study, and the key of <c>operators</c> that it expands to.</summary>
 internal static class RestartFormat
@@ -87,7 +87,7 @@ internal static class RestartFormat
         Synonyms = ["offline", "time-offline", "duration", "downtime", "lasting"],
     };
 
-    private static readonly Field<WrittenChoice> Of = new("of", Applies.Always, ChoiceFormat.Replaced,
+    private static readonly Field<WrittenSelector> Of = new("of", Applies.Always, SelectorFormat.Replaced,
         "The nodes that restart. A set's selector replaces the scenario's, unless it has only 'count' or 'share'.",
         "all nodes")
     { NoEstimateIf = _ => true, Synonyms = ["nodes", "role", "roles"] };
@@ -139,7 +139,7 @@ internal static class RestartFormat
 
     /// <summary>Whether a value of <c>every</c> is the word, and so no time that could be scaled.</summary>
     public static bool IsOncePerUpgrade(YamlNode? value) =>
-        value is YamlScalar word && Nearest.IsSame(word.Text, OncePerUpgrade);
+        value is YamlScalar word && Suggestions.IsSame(word.Text, OncePerUpgrade);
 
     /// <summary>The value of <see cref="Key"/> for a study's restarts.</summary>
     /// <param name="during">When random restarts begin; null for the whole run.</param>
@@ -159,19 +159,19 @@ internal static class RestartFormat
 
     private static SimDuration? ParseInterval(string text)
     {
-        if (Nearest.IsSame(text, OncePerUpgrade)) return null;
+        if (Suggestions.IsSame(text, OncePerUpgrade)) return null;
         return text.Any(char.IsDigit) ? RestoreFormat.Interval.Parse(text) : throw new FormatException(
             $"'{text}' is no time between restarts; write a duration such as 30m, or '{OncePerUpgrade}'");
     }
 
-    private static StudyRestarts OfStudy(Values at) => new(at.At, at.Or(StudyEvery, UsualInterval),
+    private static StudyRestarts OfStudy(SectionReader at) => new(at.At, at.Or(StudyEvery, UsualInterval),
         at.Has(StudyFor) ? at.Get(StudyFor) : null, at.Node(Of) is { } text ? (at.Get(Of), text) : null)
     {
         ReturnsWithNewImage = at.Or(ReturnsWith, OldPlanning.ReturnsWithNewImage),
         IsImplied = at.Has(ReturnsWith) && !at.Has(StudyEvery) && !at.Has(StudyFor),
     };
 
-    private static WrittenRestarts Build(Values at)
+    private static WrittenRestarts Build(SectionReader at)
     {
         bool isOnce = at.Get(Every) is null;
         if (isOnce && (!at.Has(For) || at.Has(During) || at.Has(UpgradeHeight) == at.Has(UpgradeTime)))

@@ -9,7 +9,7 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Of">The selector; null for all restorable nodes.</param>
 /// <param name="DuringAt">The period's source position; null for the whole run.</param>
 /// <param name="Rate">The remaining settings, with an empty node set.</param>
-internal sealed record WrittenRestores(Place At, WrittenChoice? Of, Place? DuringAt, RestoreRate Rate);
+internal sealed record WrittenRestores(SourcePosition At, WrittenSelector? Of, SourcePosition? DuringAt, RestoreRate Rate);
 
 /// <summary>Parses <c>operators.restores</c>: random restores from backups.</summary>
 internal static class RestoreFormat
@@ -27,7 +27,7 @@ internal static class RestoreFormat
     public static readonly ScalarShape<SimDuration> Interval = Scalars.Duration(SimDuration.FromSeconds(1), Longest);
 
     /// <summary>Parses a backup age, or a range of ages.</summary>
-    public static readonly Shape<(SimDuration Youngest, SimDuration Oldest)> Ages =
+    public static readonly YamlShape<(SimDuration Youngest, SimDuration Oldest)> Ages =
         new ScalarShape<(SimDuration, SimDuration)>(Expected, ParseAge,
             () => new JsonObject { ["type"] = "string", ["pattern"] = $@"^{Duration}(\.\.{Duration})?$" }
                 .Also($"(?:{Spellings.Since})?{Spellings.Duration}"));
@@ -40,7 +40,7 @@ internal static class RestoreFormat
         "Age of the backup, uniformly distributed over the range. A backup older than the node's data is its earliest "
             + "state. If the run cannot hold an age of over 10m, its divergence rates are lower bounds.", true);
 
-    private static readonly Field<WrittenChoice> Of = new("of", Applies.Always, ChoiceFormat.Section,
+    private static readonly Field<WrittenSelector> Of = new("of", Applies.Always, SelectorFormat.Section,
         "The nodes that are restored. Default all execution, verification and access nodes.");
 
     private static readonly Field<Window> During = new("during", Applies.Always, WindowFormat.Shape,
@@ -48,7 +48,7 @@ internal static class RestoreFormat
 
     public static readonly Section<WrittenRestores> Section = new("random restores", [Every, Age, Of, During], Build);
 
-    private static WrittenRestores Build(Values at)
+    private static WrittenRestores Build(SectionReader at)
     {
         (SimDuration youngest, SimDuration oldest) = at.Get(Age);
         SimDuration every = at.Get(Every);

@@ -15,10 +15,10 @@ internal static class RoleSettings
     private const string Limiter = "collection-builder-rate-limiter-";
 
     private static readonly SimDuration Millisecond = SimDuration.FromMilliseconds(1);
-    private static readonly Shape<SimDuration> Interval = Scalars.Duration(Millisecond, SimDuration.FromSeconds(3600));
-    private static readonly Shape<long> Count = Scalars.Whole(1, 1_000_000_000);
-    private static readonly Shape<long> Amount = Scalars.Whole(1, 1_000_000_000_000);
-    private static readonly Shape<long> Buffer = Scalars.Whole(0, (long)ClusterSpec.FlowGo.TransactionExpiry - 1);
+    private static readonly YamlShape<SimDuration> Interval = Scalars.Duration(Millisecond, SimDuration.FromSeconds(3600));
+    private static readonly YamlShape<long> Count = Scalars.Whole(1, 1_000_000_000);
+    private static readonly YamlShape<long> Amount = Scalars.Whole(1, 1_000_000_000_000);
+    private static readonly YamlShape<long> Buffer = Scalars.Whole(0, (long)ClusterSpec.FlowGo.TransactionExpiry - 1);
 
     public static readonly PipelineSpec Usual = new() { Workload = new Workload { CallsPerThousandSeconds = 0 } };
 
@@ -142,7 +142,7 @@ internal static class RoleSettings
             .Concat(Changed(SyncSettings, parameters.Sync ?? SyncConfig.FlowGo, SyncConfig.FlowGo, "sync-")));
 
     /// <summary>Applies a <c>switches</c> section.</summary>
-    public static PipelineSpec Read(Values at, PipelineSpec spec)
+    public static PipelineSpec Read(SectionReader at, PipelineSpec spec)
     {
         spec = Throttle.Read(at, ClusterTimeout.Read(at, Switches.Read(at, spec)));
         if (spec.Clusters.Throttle.MinLag > spec.Clusters.Throttle.MaxLag)
@@ -166,17 +166,17 @@ internal static class RoleSettings
         settings.Where(one => one.TextIn(spec) != one.TextIn(usual))
             .Select(one => $"--{prefix}{one.Field.Key}={one.TextIn(spec)}");
 
-    private static Setting<PipelineSpec, T> OfSealing<T>(string key, KeyCondition applies, Shape<T> shape,
+    private static Setting<PipelineSpec, T> OfSealing<T>(string key, KeyCondition applies, YamlShape<T> shape,
         string description, Func<SealingSpec, T> get, Func<SealingSpec, T, SealingSpec> set) =>
         Settings.Of(key, applies, shape, description, spec => get(spec.Sealing),
             (spec, value) => spec with { Sealing = set(spec.Sealing, value) });
 
-    private static Setting<PipelineSpec, T> OfVerifiers<T>(string key, KeyCondition applies, Shape<T> shape,
+    private static Setting<PipelineSpec, T> OfVerifiers<T>(string key, KeyCondition applies, YamlShape<T> shape,
         string description, Func<VerificationSpec, T> get, Func<VerificationSpec, T, VerificationSpec> set) =>
         Settings.Of(key, applies, shape, description, spec => get(spec.Verification),
             (spec, value) => spec with { Verification = set(spec.Verification, value) });
 
-    private static Setting<PipelineSpec, T> OfClusters<T>(string key, KeyCondition applies, Shape<T> shape,
+    private static Setting<PipelineSpec, T> OfClusters<T>(string key, KeyCondition applies, YamlShape<T> shape,
         string description, Func<ClusterSpec, T> get, Func<ClusterSpec, T, ClusterSpec> set) =>
         Settings.Of(key, applies, shape, description, spec => get(spec.Clusters),
             (spec, value) => spec with { Clusters = set(spec.Clusters, value) });
@@ -186,7 +186,7 @@ internal static class RoleSettings
         OfClusters(Limiter + key, Applies.Always, Scalars.Whole(least, 1_000_000_000), description,
             spec => get(spec.Throttle), (spec, value) => spec with { Throttle = set(spec.Throttle, value) });
 
-    private static Setting<PipelineSpec, T> OfAccess<T>(string key, KeyCondition applies, Shape<T> shape,
+    private static Setting<PipelineSpec, T> OfAccess<T>(string key, KeyCondition applies, YamlShape<T> shape,
         string description, Func<AccessSpec, T> get, Func<AccessSpec, T, AccessSpec> set) =>
         Settings.Of(key, applies, shape, description, spec => get(spec.Access),
             (spec, value) => spec with { Access = set(spec.Access, value) });

@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Format;
 internal sealed record StudyRoles(IReadOnlyList<Role> Listed, bool SparesOthersUnderHcu = false)
 {
     /// <summary>Where they are written; null for the default.</summary>
-    public Place? At { get; init; }
+    public SourcePosition? At { get; init; }
 }
 
 /// <summary>The key <c>roles</c> of a study's rollout.</summary>
@@ -19,7 +19,7 @@ internal static class RolesFormat
     public static readonly StudyRoles Everybody = new(All);
 
     /// <summary>A list of distinct roles, read in the usual order.</summary>
-    public static readonly Shape<IReadOnlyList<Role>> List = new MappedShape<IReadOnlyList<Role>, IReadOnlyList<Role>>(
+    public static readonly YamlShape<IReadOnlyList<Role>> List = new MappedShape<IReadOnlyList<Role>, IReadOnlyList<Role>>(
         new ListShape<Role>("a list of at least one role", Choices.Of("a role", NodesFormat.Roles), 1, 100), Distinct);
 
     public static readonly Field<StudyRoles> Key = new("roles", Applies.WithOwnRoles,

@@ -128,12 +128,12 @@ internal static class RulesFormat
         return parameters with { Rules = rules == ConsensusRules.FlowGo ? null : rules };
     }
 
-    private static Setting<Parameters, T> Setting<T>(string key, KeyCondition applies, Shape<T> shape,
+    private static Setting<Parameters, T> Setting<T>(string key, KeyCondition applies, YamlShape<T> shape,
         string description, Func<ConsensusRules, T> get, Func<ConsensusRules, T, ConsensusRules> set) =>
         Settings.Of(key, applies, shape, description, parameters => get(Of(parameters)),
             (parameters, value) => With(parameters, set(Of(parameters), value)));
 
-    private static LeaderRule LeaderRuleOf(Values at)
+    private static LeaderRule LeaderRuleOf(SectionReader at)
     {
         LeaderRule rule = at.Or(Name, LeaderName.Parse(Reputation));
         if (rule.Name is Reputation)
@@ -178,7 +178,7 @@ internal static class RulesFormat
         {
             (string Name, T Rule)[] known = [.. always, .. RuleRegistry.Of<TKind>().Select(own => (own.Name, of(own)))];
             string[] names = [.. known.Select(one => one.Name)];
-            return Nearest.Same(text, names) is { } name ? known[Array.IndexOf(names, name)].Rule
+            return Suggestions.Same(text, names) is { } name ? known[Array.IndexOf(names, name)].Rule
                 : StoredReading.IsActive ? of(Absent(text))
                 : throw new FormatException($"unknown {kind} rule '{text}'; this program has "
                     + $"{string.Join(", ", names)}. For your own rule, run the program that registers it with "

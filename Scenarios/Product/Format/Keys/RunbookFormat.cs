@@ -56,15 +56,15 @@ internal static class RunbookFormat
     { Default = Field.None, OnWord = Word, NoEstimateIf = runbook => runbook is not null };
 
     /// <summary>Accepts the runbook values or a list of scripted recoveries.</summary>
-    public static Shape<(IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)> Or(
-        Shape<IReadOnlyList<WrittenRecovery>> scripted)
+    public static YamlShape<(IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)> Or(
+        YamlShape<IReadOnlyList<WrittenRecovery>> scripted)
     {
         return new EitherShape<(IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)>(
             $"'runbook', 'none' or {scripted.Expected}", Of(Words),
             new MappedShape<IReadOnlyList<WrittenRecovery>, (IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)>(
                 scripted, (list, _) => (list, null)), Of(Times));
 
-        static Shape<(IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)> Of(Shape<WrittenRunbook?> shape) =>
+        static YamlShape<(IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)> Of(YamlShape<WrittenRunbook?> shape) =>
             new MappedShape<WrittenRunbook?, (IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)>(
                 shape, (runbook, _) => (null, runbook));
     }
@@ -155,7 +155,7 @@ internal static class RunbookFormat
             + (runbook.TriesEmergencySealing ? "; emergency sealing overrides refusing verifiers" : "");
     }
 
-    private static WrittenRunbook Build(Values at)
+    private static WrittenRunbook Build(SectionReader at)
     {
         Runbook usual = new(0);
         return new WrittenRunbook(at.Only(Times.Fields), usual with

@@ -7,16 +7,16 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Of">Null for all nodes.</param>
 /// <param name="Source">The entry as written.</param>
 internal sealed record WrittenLiveChange(
-    SimTime At, SimDuration Over, WrittenChoice? Of, IReadOnlyList<LiveValue> Values, YamlMapping Source)
+    SimTime At, SimDuration Over, WrittenSelector? Of, IReadOnlyList<LiveValue> Values, YamlMapping Source)
 {
     /// <summary>The change's name in messages.</summary>
     public string Name => FormattableString.Invariant($"live change in line {Source.At.Line}");
 
     /// <summary>The selector of the nodes that get a role's settings.</summary>
-    public WrittenChoice NodesOf(Role role) =>
-        (Of ?? new WrittenChoice(Source.At, null, null, null, null, null, null)) with { Role = role };
+    public WrittenSelector NodesOf(Role role) =>
+        (Of ?? new WrittenSelector(Source.At, null, null, null, null, null, null)) with { Role = role };
 
-    public Place PlaceOf(LiveSetting setting) =>
+    public SourcePosition PlaceOf(LiveSetting setting) =>
         ((YamlMapping)Source.Find("values")!).Find(LiveText.NameOf(setting))!.At;
 }
 
@@ -29,13 +29,13 @@ internal static class SetConfigFormat
     private const int MostChanges = 1_000;
     private const long MostBlocks = 1_000_000_000;
 
-    private static readonly Shape<SimDuration> Time =
+    private static readonly YamlShape<SimDuration> Time =
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400));
 
-    private static readonly Shape<SimDuration> ViewTime =
+    private static readonly YamlShape<SimDuration> ViewTime =
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(86_400));
 
-    private static readonly (Field Field, Func<Values, LiveValue> Read)[] Settings =
+    private static readonly (Field Field, Func<SectionReader, LiveValue> Read)[] Settings =
     [
         Setting(LiveSetting.CruiseEnabled, null, Scalars.Truth, isOn => isOn ? 1 : 0,
             "Switches cruise control on or off. The controller keeps its error terms while it is off."),
@@ -64,7 +64,7 @@ internal static class SetConfigFormat
     private static readonly Field<SimDuration> Over = new("over", Applies.Always, Time,
         "The time from the first node to the last. Nodes take turns at equal intervals, in a random order.", "0s");
 
-    private static readonly Field<WrittenChoice> Of = new("of", Applies.Always, ChoiceFormat.Section,
+    private static readonly Field<WrittenSelector> Of = new("of", Applies.Always, SelectorFormat.Section,
         "The nodes, among those of each setting's role. Entries with the same selector get the same nodes.",
         "all nodes")
     { Synonyms = ["nodes", "on"] };
@@ -106,13 +106,13 @@ internal static class SetConfigFormat
     private static string[] Keys => [.. Settings.Select(one => one.Field.Key)];
 
     /// <summary>A set's checked list, or null to inherit. An empty one becomes a word, which merging keeps.</summary>
-    public static YamlNode? Layer(Values set)
+    public static YamlNode? Layer(SectionReader set)
     {
         if (set.Node(InSet) is not { } written) return null;
         return set.Get(InSet).Count > 0 ? written : new YamlScalar(written.At, Field.None, IsQuoted: false);
     }
 
-    private static WrittenLiveChange Build(Values at)
+    private static WrittenLiveChange Build(SectionReader at)
     {
         WrittenLiveChange change = new(SimTime.Zero + at.Get(At), at.Or(Over, SimDuration.Zero), at.Or(Of, null!),
             at.Get(NewValues), at.Only(Entry.Fields));
@@ -128,7 +128,7 @@ internal static class SetConfigFormat
         return change;
     }
 
-    private static LiveValue[] ValuesOf(Values at)
+    private static LiveValue[] ValuesOf(SectionReader at)
     {
         LiveValue[] values = [.. Settings.Where(one => at.Has(one.Field)).Select(one => one.Read(at))];
         return values.Length > 0 ? values
@@ -141,22 +141,22 @@ internal static class SetConfigFormat
         if (name is "required-construction-seal-approvals")
             return $"set-config calls it '{LiveText.NameOf(LiveSetting.RequiredApprovals)}'";
         string? meant = Array.Find(Keys,
-            own => Nearest.IsSame(own, name) || own.EndsWith($"-{name}", StringComparison.Ordinal));
-        if (InputList.All.All(input => !Nearest.IsSame(input.Field.Key, name))) meant ??= Nearest.Closest(name, Keys);
+            own => Suggestions.IsSame(own, name) || own.EndsWith($"-{name}", StringComparison.Ordinal));
+        if (InputList.All.All(input => !Suggestions.IsSame(input.Field.Key, name))) meant ??= Suggestions.Closest(name, Keys);
         if (meant is not null) return $"did you mean '{meant}'?";
         return "other settings need a restart, so simulate a rollout of flags, as in 'upgrade-study: { strategies: "
             + $"[rolling], change: {{ flags: --hotstuff-min-timeout=2s }} }}'; allowed: {string.Join(", ", Keys)}";
     }
 
-    private static (Field, Func<Values, LiveValue>) OfTime(LiveSetting setting, RunCondition applies, string text) =>
+    private static (Field, Func<SectionReader, LiveValue>) OfTime(LiveSetting setting, RunCondition applies, string text) =>
         Setting(setting, applies, ViewTime, time => time.Nanoseconds, text);
 
-    private static (Field, Func<Values, LiveValue>) OfPipeline(
+    private static (Field, Func<SectionReader, LiveValue>) OfPipeline(
         LiveSetting setting, long least, long most, string text) =>
         Setting(setting, Applies.WithPipeline, Scalars.Whole(least, most), count => count, text);
 
-    private static (Field, Func<Values, LiveValue>) Setting<T>(
-        LiveSetting setting, RunCondition? applies, Shape<T> shape, Func<T, long> number, string description)
+    private static (Field, Func<SectionReader, LiveValue>) Setting<T>(
+        LiveSetting setting, RunCondition? applies, YamlShape<T> shape, Func<T, long> number, string description)
     {
         RunCondition isNew = Applies.WithNewValue(setting);
         Field<T> field = new(LiveText.NameOf(setting), applies?.And(isNew) ?? isNew, shape, description);

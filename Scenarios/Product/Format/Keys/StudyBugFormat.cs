@@ -14,7 +14,7 @@ internal sealed record StudyBug(
     public bool IsInBoth { get; init; }
 
     /// <summary>The first affected height in real time, and where it is written; null for the first block.</summary>
-    public (long Height, Place At)? From { get; init; }
+    public (long Height, SourcePosition At)? From { get; init; }
 
     public ProcessAge When => Conditions.Spec?.When ?? ProcessAge.Any;
 
@@ -52,7 +52,7 @@ internal static class StudyBugFormat
     public static readonly Section<StudyBug?> Section = new("a bug in the release",
         [Triggered, Effect, DifferenceFormat.Key, .. BugConditionFormat.Keys, In, From], Build);
 
-    private static StudyBug Build(Values at) => new(at.Get(Triggered), at.Or(Effect, BugFormat.EffectNames[0]),
+    private static StudyBug Build(SectionReader at) => new(at.Get(Triggered), at.Or(Effect, BugFormat.EffectNames[0]),
         DifferenceFormat.OfBug(at, at.Or(Effect, "") is "crash"), BugConditionFormat.Read(at))
     {
         IsInBoth = at.Or(In, false),

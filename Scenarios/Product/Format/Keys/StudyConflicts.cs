@@ -23,7 +23,7 @@ internal sealed record ExpandedStudy(
     public IReadOnlyDictionary<string, Analysis.Measures.RealClock>? Clocks { get; init; }
 
     /// <inheritdoc cref="Scenario.StudyPremises"/>
-    public IReadOnlyList<Analysis.Result.Premise> Premises { get; init; } = [];
+    public IReadOnlyList<Analysis.Result.AssumptionRow> Premises { get; init; } = [];
 
     /// <inheritdoc cref="Scenario.ChangesOnlyRules"/>
     public bool ChangesOnlyRules { get; init; }
@@ -129,7 +129,7 @@ internal static class StudyConflicts
         foreach (YamlMapping set in scenario.Find("sets")?.Each.OfType<YamlMapping>() ?? []) RefuseInSet(set);
         foreach ((YamlEntry entry, InputPath input) in SweepFactors.In(scenario))
         {
-            if (input.Root == WorldFormat.Epoch) throw entry.Key.At.Error(OneSchedule(entry.Key.Text));
+            if (input.Root == ModelFormat.Epoch) throw entry.Key.At.Error(OneSchedule(entry.Key.Text));
             if (input.Refusal is null) RefuseInSet(input.Put(Yaml.Mapping(), entry.Key));
         }
 
@@ -177,7 +177,7 @@ internal static class StudyConflicts
     /// <summary>Rejects the <c>upgrade-study</c> keys that conditions and assumptions may not override.</summary>
     public static void RefuseInVariants(WrittenScenario scenario)
     {
-        foreach (OtherWorld other in scenario.StudyOverrides)
+        foreach (ModelVariant other in scenario.StudyOverrides)
         {
             if (scenario.Study is null)
                 throw other.Study!.At.Error($"'{other.Name.Text}' overrides keys of an 'upgrade-study', and this "
@@ -255,14 +255,14 @@ internal static class StudyConflicts
 
     private static void RefuseCounts(YamlNode? section) => Refuse(section, IsCount, CommitteeFormat.NotInStudy);
 
-    private static bool IsCount(string key) => CountKey.All.Any(count => Nearest.IsSame(count.Key, key));
+    private static bool IsCount(string key) => CountKey.All.Any(count => Suggestions.IsSame(count.Key, key));
 
     private static string OneSchedule(string key) => $"'{key}' cannot differ between the sets of an 'upgrade-study', "
         + "which share one activation time and height; write 'epoch: { target-view-time: … }' under the scenario, "
         + "and a second scenario for another value";
 
     private static void RefuseDerivedProtocol(YamlNode? section) => Refuse(section,
-        key => DerivedProtocol.Any(derived => Nearest.IsSame(derived, key)),
+        key => DerivedProtocol.Any(derived => Suggestions.IsSame(derived, key)),
         key => $"'upgrade-study' derives '{key}' from its rollout, joiners and strategies; {Advice}");
 
     private static void Refuse(YamlNode? section, Func<string, bool> isRefused, Func<string, string> why)

@@ -181,7 +181,7 @@ internal static class StudyFormat
             + "'overrides-sets' is true.");
 
     /// <summary>A release with consensus rules, switches or flags changes no chunks by default.</summary>
-    private static long UsualShare(Values change) =>
+    private static long UsualShare(SectionReader change) =>
         ReleaseRules.Of(change) is not null || ReleaseCosts.SwitchKeys.Any(change.Has) ? 0 : Percent;
 
     private static IReadOnlyList<StrategySetup> UsualStrategiesFor(StudyChange change) => change switch
@@ -191,7 +191,7 @@ internal static class StudyFormat
         _ => UsualStrategies,
     };
 
-    private static WrittenStudy Build(Values at)
+    private static WrittenStudy Build(SectionReader at)
     {
         YamlMapping nothing = new(at.At, []);
         YamlMapping operators = Completed(at.Or(Operators, nothing), OperatorKeys);
@@ -243,14 +243,14 @@ internal static class StudyFormat
         return setups;
     }
 
-    private static YamlMapping RestoresOf(Values at)
+    private static YamlMapping RestoresOf(SectionReader at)
     {
         YamlMapping restores = Completed(at.Only(RestoreKeys), RestoreKeys);
         RestoreFormat.Section.Read(restores);
         return restores;
     }
 
-    private static StudyJoiners? JoinersOf(Values at)
+    private static StudyJoiners? JoinersOf(SectionReader at)
     {
         StudyJoiners joiners = new(at.Or(JoinerShare, 10 * Percent), at.Or(OnOldImage, 50 * Percent))
         {

@@ -102,7 +102,7 @@ internal static class StudyRolloutFormat
         },
         "How nodes get the new image before activation.");
 
-    private static StudyRollout RolloutOf(Values at)
+    private static StudyRollout RolloutOf(SectionReader at)
     {
         bool crosses = at.Or(Across, "") is Switchover;
         if (crosses && at.Or(Phase, RolloutPhase.None) != RolloutPhase.None)

@@ -24,7 +24,7 @@ internal static class StudyWaveFormat
 
     /// <summary>One wave's share; null for <c>rest</c>.</summary>
     private static readonly ScalarShape<long?> Wave = new("a share such as 25%, or 'rest'",
-        text => Nearest.Same(text, ["rest"]) is not null ? null
+        text => Suggestions.Same(text, ["rest"]) is not null ? null
             : text.Any(char.IsDigit) ? ShareFormat.Share.Parse(text)
             : throw new FormatException($"'{text}' is not a wave; write a share such as 25%, or 'rest'"),
         () => new JsonObject
@@ -36,7 +36,7 @@ internal static class StudyWaveFormat
     private static readonly MappedShape<IReadOnlyList<long?>, WrittenWaves> List =
         new(new ListShape<long?>(Expected, Wave, 1, Most), (waves, node) => new WrittenWaves(Cumulative(waves, node)));
 
-    public static readonly Shape<WrittenWaves> Shape = new EitherShape<WrittenWaves>(Expected,
+    public static readonly YamlShape<WrittenWaves> Shape = new EitherShape<WrittenWaves>(Expected,
         new MappedShape<string, WrittenWaves>(new ScalarShape<string>(Expected, text => text, () => new JsonObject
         {
             ["anyOf"] = new JsonArray(
@@ -45,8 +45,8 @@ internal static class StudyWaveFormat
 
     private static WrittenWaves Unbracketed(string text, YamlNode node)
     {
-        if (Nearest.IsSame(text, OneByOne)) return WrittenWaves.Usual with { IsOneByOne = true };
-        if (!text.Any(char.IsDigit) && !Nearest.IsSame(text, "rest"))
+        if (Suggestions.IsSame(text, OneByOne)) return WrittenWaves.Usual with { IsOneByOne = true };
+        if (!text.Any(char.IsDigit) && !Suggestions.IsSame(text, "rest"))
             throw node.At.Error($"'{text}' names no waves; write {Expected}");
         if (!Regex.IsMatch(text, @"^[0-9]+\z"))
             return List.Read(new YamlList(node.At, [.. text.Split(',', StringSplitOptions.TrimEntries)

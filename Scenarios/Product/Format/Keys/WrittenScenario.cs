@@ -5,12 +5,12 @@ namespace FlowSim.Scenarios.Format;
 
 /// <summary>A parsed scenario, validated section by section but not yet merged with its profile.</summary>
 internal sealed record WrittenScenario(
-    YamlScalar NameAt, Place At, string Question, YamlScalar Profile, YamlMapping World,
+    YamlScalar NameAt, SourcePosition At, string Question, YamlScalar Profile, YamlMapping World,
         IReadOnlyList<ulong> Seeds,
-    RunLength Length, ulong? WarmupViews, Place WarmupAt, IReadOnlyList<WrittenSet> Sets,
-    IReadOnlyList<Expectation> Expectations, IReadOnlyList<WrittenFault> Faults, IReadOnlyList<WrittenLiar> Liars)
+    RunLength Length, ulong? WarmupViews, SourcePosition WarmupAt, IReadOnlyList<WrittenSet> Sets,
+    IReadOnlyList<Expectation> Expectations, IReadOnlyList<WrittenFault> Faults, IReadOnlyList<WrittenByzantine> Liars)
 {
-    public required Place QuestionAt { get; init; }
+    public required SourcePosition QuestionAt { get; init; }
 
     /// <summary>The primary metrics, with source positions.</summary>
     public required IReadOnlyList<YamlScalar> Decides { get; init; }
@@ -40,7 +40,7 @@ internal sealed record WrittenScenario(
     public required IReadOnlyList<WrittenLimit> Limits { get; init; }
 
     /// <summary>Conditions under which every set also runs, one at a time.</summary>
-    public required IReadOnlyList<OtherWorld> Conditions { get; init; }
+    public required IReadOnlyList<ModelVariant> Conditions { get; init; }
 
     /// <summary>The model variants under <c>challenge</c>, in which the comparison of the sets is repeated.</summary>
     public required IReadOnlyList<YamlScalar> Challenge { get; init; }
@@ -58,7 +58,7 @@ internal sealed record WrittenScenario(
     internal WrittenStudy? Study { get; init; }
 
     /// <summary>The conditions and assumption variants that override the study.</summary>
-    internal IEnumerable<OtherWorld> StudyOverrides =>
+    internal IEnumerable<ModelVariant> StudyOverrides =>
         Conditions.Concat(Assumed.SelectMany(one => one.Instead)).Where(other => other.Study is not null);
 
     /// <summary>The profile, once each <see cref="RoleFlag"/> has become a key here or in it; null before.</summary>

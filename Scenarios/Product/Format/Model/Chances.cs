@@ -5,14 +5,14 @@ namespace FlowSim.Scenarios.Format;
 
 /// <summary>The probability (<c>chance</c>) that an upgrade meets each of a scenario's <c>conditions</c>.</summary>
 /// <param name="All">Each condition with its share of upgrades, in millionths, and source position.</param>
-internal sealed record Chances(IReadOnlyList<(string Condition, long Share, Place At)> All)
+internal sealed record Chances(IReadOnlyList<(string Condition, long Share, SourcePosition At)> All)
 {
     public static readonly Chances None = new([]);
 
     /// <summary>The share of upgrades that meet none of the conditions, in millionths.</summary>
     public long Rest => StudyFormat.Everything - All.Sum(one => one.Share);
 
-    public static Chances Of(IEnumerable<OtherWorld> conditions) => new(
+    public static Chances Of(IEnumerable<ModelVariant> conditions) => new(
     [
         .. from condition in conditions
            where condition.Chance is not null
@@ -21,7 +21,7 @@ internal sealed record Chances(IReadOnlyList<(string Condition, long Share, Plac
 
     /// <summary>A condition's chance for a plan; null if no condition has one.</summary>
     public string? TextOf(string condition) => All.Count == 0 ? null
-        : condition is JudgedThere.Calm ? $"{Scalars.Percent.TextOf(Rest)} for the base case"
+        : condition is VariantComparison.Calm ? $"{Scalars.Percent.TextOf(Rest)} for the base case"
         : All.Where(one => one.Condition == condition)
             .Select(one => $"{Scalars.Percent.TextOf(one.Share)} for '{condition}'")
             .FirstOrDefault("none, so the expected downtime leaves this condition out");
@@ -31,7 +31,7 @@ internal sealed record Chances(IReadOnlyList<(string Condition, long Share, Plac
     /// needed to compute the expected downtime in <c>variant</c>. Empty if <c>variant</c> already has a condition.
     /// </summary>
     /// <param name="variant">The model variant; null for the assumed model.</param>
-    public IEnumerable<string> VariantsUnder(string? variant) => Scenario.ConditionOf(variant) is JudgedThere.Calm
+    public IEnumerable<string> VariantsUnder(string? variant) => Scenario.ConditionOf(variant) is VariantComparison.Calm
         ? All.Select(one => variant is null ? one.Condition : $"{one.Condition},{variant}")
         : [];
 }

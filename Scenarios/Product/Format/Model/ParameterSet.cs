@@ -11,13 +11,13 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Epoch">The epoch schedule, which a set may override.</param>
 /// <param name="Timeline">The epochs and stop condition of the set's runs.</param>
 internal sealed record ParameterSet(
-    string Name, Place At, Parameters Parameters, EpochPlan Epoch, Timeline Timeline)
+    string Name, SourcePosition At, Parameters Parameters, EpochPlan Epoch, Timeline Timeline)
 {
     /// <summary>Additional faults of this set, such as those of a map cell.</summary>
     public IReadOnlyList<WrittenFault> Faults { get; init; } = [];
 
     /// <summary>Additional Byzantine nodes of this set.</summary>
-    public IReadOnlyList<WrittenLiar> Liars { get; init; } = [];
+    public IReadOnlyList<WrittenByzantine> Liars { get; init; } = [];
 
     /// <summary>All live changes of this set, including the scenario's and the model variant's.</summary>
     internal IReadOnlyList<WrittenLiveChange> LiveChanges { get; init; } = [];
@@ -43,7 +43,7 @@ internal sealed record ParameterSet(
     internal IReadOnlyList<YamlEntry> Swept => Written?.Levels ?? [];
 
     /// <summary>This set's faults, Byzantine nodes and outages; null for the scenario's.</summary>
-    internal Troubles? Troubles { get; init; }
+    internal InjectedFaults? Troubles { get; init; }
 
     /// <inheritdoc cref="ListEdits.InSections"/>
     internal YamlMapping? EditedLists { get; init; }
@@ -61,4 +61,4 @@ internal sealed record ParameterSet(
 /// <summary>The nodes of one set, and the network between their regions.</summary>
 /// <param name="Written">The counts that the set itself gives.</param>
 internal sealed record SetPopulation(
-    IReadOnlyList<NodeSpec> Nodes, NetworkSpec Network, YamlMapping Written, IReadOnlyList<Place> RegionsAt);
+    IReadOnlyList<NodeSpec> Nodes, NetworkSpec Network, YamlMapping Written, IReadOnlyList<SourcePosition> RegionsAt);

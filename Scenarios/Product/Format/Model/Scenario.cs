@@ -27,7 +27,7 @@ public sealed record Scenario
     /// <summary>All nodes, ordered by name.</summary>
     internal IReadOnlyList<NodeSpec> Nodes { get; init; } = [];
 
-    internal Place NodesAt { get; init; }
+    internal SourcePosition NodesAt { get; init; }
 
     internal NetworkSpec Network { get; init; } = null!;
 
@@ -56,7 +56,7 @@ public sealed record Scenario
     internal IReadOnlyList<string> IgnoredFlags { get; init; } = [];
 
     /// <inheritdoc cref="Analysis.Result.ScenarioResult.IdleKeys"/>
-    internal Lazy<IReadOnlyList<Analysis.Result.IdleKey>>? IdleKeys { get; init; }
+    internal Lazy<IReadOnlyList<Analysis.Result.IneffectiveKey>>? IdleKeys { get; init; }
 
     /// <inheritdoc cref="Analysis.Result.ScenarioResult.PlannedSubject"/>
     internal Lazy<Analysis.Result.AnswerSubject>? Subject { get; init; }
@@ -74,7 +74,7 @@ public sealed record Scenario
     internal Lazy<IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>>?>? DifferingValues { get; init; }
 
     /// <summary>What the study assumes in this model variant, sentence by sentence; empty without a study.</summary>
-    internal IReadOnlyList<Analysis.Result.Premise> StudyPremises { get; init; } = [];
+    internal IReadOnlyList<Analysis.Result.AssumptionRow> StudyPremises { get; init; } = [];
 
     /// <summary>The <c>upgrade-study</c>'s assumptions and schedule, in paragraphs; empty without a study.</summary>
     internal IReadOnlyList<string> StudyAssumptions { get; init; } = [];
@@ -89,7 +89,7 @@ public sealed record Scenario
     internal YamlMapping? Expansion { get; init; }
 
     /// <summary>This variant's conditions and assumptions, which rank below and above the scenario's keys.</summary>
-    internal (IReadOnlyList<OtherWorld> Below, IReadOnlyList<OtherWorld> Above) VariantLayers { get; init; } = ([], []);
+    internal (IReadOnlyList<ModelVariant> Below, IReadOnlyList<ModelVariant> Above) VariantLayers { get; init; } = ([], []);
 
     /// <summary>The strategies of a study that enumerates event <c>orderings</c>; otherwise empty.</summary>
     internal IReadOnlyList<OrderingArm> OrderingArms { get; init; } = [];
@@ -189,7 +189,7 @@ public sealed record Scenario
     /// Whether downtime is reported as a probability-weighted mean over the base case and the conditions that have a
     /// <c>chance</c>. True only for the base case.
     /// </summary>
-    internal bool IsWeighted => Chances.All.Count > 0 && Condition is JudgedThere.Calm;
+    internal bool IsWeighted => Chances.All.Count > 0 && Condition is VariantComparison.Calm;
 
     /// <summary>Whether this scenario runs under a condition that has a <c>chance</c>.</summary>
     internal bool HasChance => Chances.All.Any(one => one.Condition == Condition);
@@ -210,7 +210,7 @@ public sealed record Scenario
 
     internal static string ConditionOf(string? variant) =>
         VariantPart.Decode(variant).Where(part => part.IsCondition).Select(part => part.Name).ToArray()
-            is { Length: > 0 } conditions ? string.Join(',', conditions) : JudgedThere.Calm;
+            is { Length: > 0 } conditions ? string.Join(',', conditions) : VariantComparison.Calm;
 
     /// <summary>The name in the file, without the variant suffix.</summary>
     internal string NameInFile => Origin.InFile;
@@ -225,7 +225,7 @@ public sealed record Scenario
     internal IEnumerable<InputPath> Factors => Sets[^1].Swept.Select(level => InputList.Called(level.Key.Text)!);
 
     /// <summary>The source of <see cref="Faults"/>, <see cref="Liars"/> and <see cref="Outages"/>.</summary>
-    internal Troubles? Troubles { get; init; }
+    internal InjectedFaults? Troubles { get; init; }
 
     /// <summary>The faults of the sets that have none of their own.</summary>
     internal IReadOnlyList<WrittenFault> Faults { get; init; } = [];
@@ -237,7 +237,7 @@ public sealed record Scenario
     internal WrittenOutage? Outages { get; init; }
 
     /// <summary>The Byzantine nodes of the sets that have none of their own.</summary>
-    internal IReadOnlyList<WrittenLiar> Liars { get; init; } = [];
+    internal IReadOnlyList<WrittenByzantine> Liars { get; init; } = [];
 
     /// <summary>Node images and their upgrade; null when all nodes follow the specification.</summary>
     internal WrittenUpgrade? Upgrade { get; init; }
@@ -312,7 +312,7 @@ public sealed record Scenario
     internal IReadOnlyList<YamlScalar> Decides { get; init; } = [];
 
     /// <summary>Where the table of round-trip times first names each region.</summary>
-    internal IReadOnlyList<Place> RegionsAt { get; init; } = [];
+    internal IReadOnlyList<SourcePosition> RegionsAt { get; init; } = [];
 
     /// <summary>The validation rules to skip while searching an invalid file for further errors.</summary>
     internal IReadOnlyList<string> Unchecked { get; init; } = [];
@@ -371,4 +371,4 @@ public sealed record Scenario
 
 /// <summary>A profile's fitted processing time, and whether a scenario overrides it.</summary>
 /// <param name="IsReplaced">Whether the scenario overrides the calibrated cost, so that the fit does not apply.</param>
-internal sealed record CalibrationInForce(Calibration Calibration, bool IsReplaced);
+internal sealed record CalibrationInForce(ProfileCalibration Calibration, bool IsReplaced);

@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Format;
 internal static class SelectorPhrase
 {
     /// <param name="taken">What its share selects; null to give the share as written.</param>
-    public static string Of(WrittenChoice choice, NodeShare? taken = null)
+    public static string Of(WrittenSelector choice, NodeShare? taken = null)
     {
         string?[] parts =
         [
@@ -22,7 +22,7 @@ internal static class SelectorPhrase
         return string.Join(' ', parts.OfType<string>());
     }
 
-    private static string Nodes(WrittenChoice choice, NodeShare? taken)
+    private static string Nodes(WrittenSelector choice, NodeShare? taken)
     {
         if (choice is { Names: { } only, Role: null, IsDrawn: false }) return Listed(only);
         string node = choice.Role is { } role ? $"{NameOf(role)} node" : "node";

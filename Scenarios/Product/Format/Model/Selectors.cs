@@ -6,11 +6,11 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>Lists the node selectors of a scenario to which a set has been applied.</summary>
 internal static class Selectors
 {
-    public static IEnumerable<WrittenChoice> In(Scenario scenario) => OfSteps(scenario.Upgrade)
+    public static IEnumerable<WrittenSelector> In(Scenario scenario) => OfSteps(scenario.Upgrade)
         .Concat(OfBugs(scenario.Upgrade)).Concat(OutsideUpgrade(scenario));
 
     /// <summary>The selectors of what operators do in an upgrade.</summary>
-    public static IEnumerable<WrittenChoice> OfSteps(WrittenUpgrade? upgrade) => upgrade is null ? [] : Written(
+    public static IEnumerable<WrittenSelector> OfSteps(WrittenUpgrade? upgrade) => upgrade is null ? [] : Written(
     [
         .. upgrade.Initial.Select(entry => entry.Of),
         .. upgrade.Rollouts.Select(entry => entry.Of),
@@ -20,16 +20,16 @@ internal static class Selectors
     ]);
 
     /// <summary>Whether a selector's nodes may depend on the seed, also through a group that it excludes.</summary>
-    public static bool Vary(WrittenChoice? choice, Scenario scenario) => choice is not null
+    public static bool Vary(WrittenSelector? choice, Scenario scenario) => choice is not null
         && (choice.IsDrawn || choice.Except.Any(name => IsGroup(name, scenario)));
 
     private static bool IsGroup(YamlScalar name, Scenario scenario) =>
-        In(scenario).Any(one => one.Group is { } group && Nearest.IsSame(group.Text, name.Text));
+        In(scenario).Any(one => one.Group is { } group && Suggestions.IsSame(group.Text, name.Text));
 
-    private static IEnumerable<WrittenChoice> OfBugs(WrittenUpgrade? upgrade) =>
+    private static IEnumerable<WrittenSelector> OfBugs(WrittenUpgrade? upgrade) =>
         Written(upgrade?.ImageTexts.SelectMany(image => image.Bugs).Select(bug => bug.Conditions?.Of) ?? []);
 
-    private static IEnumerable<WrittenChoice> OutsideUpgrade(Scenario scenario) => Written(
+    private static IEnumerable<WrittenSelector> OutsideUpgrade(Scenario scenario) => Written(
     [
         .. scenario.Faults.SelectMany(OfFault),
         .. scenario.Liars.SelectMany(OfLiar),
@@ -42,7 +42,7 @@ internal static class Selectors
     ]);
 
     /// <summary>A fault's selectors; null stands for all nodes, or the rest.</summary>
-    public static IEnumerable<WrittenChoice?> OfFault(WrittenFault fault) => fault switch
+    public static IEnumerable<WrittenSelector?> OfFault(WrittenFault fault) => fault switch
     {
         WrittenFault.Link link => [link.From, link.To],
         WrittenFault.Partition partition => partition.Sides,
@@ -51,9 +51,9 @@ internal static class Selectors
     };
 
     /// <remarks>A behaviour reveals its further selectors only when it asks for their nodes.</remarks>
-    private static List<WrittenChoice> OfLiar(WrittenLiar liar)
+    private static List<WrittenSelector> OfLiar(WrittenByzantine liar)
     {
-        List<WrittenChoice> all = [liar.Who];
+        List<WrittenSelector> all = [liar.Who];
         NodeSet nobody = new(0, []);
         liar.Make?.Invoke(nobody, choice =>
         {
@@ -63,5 +63,5 @@ internal static class Selectors
         return all;
     }
 
-    private static IEnumerable<WrittenChoice> Written(IEnumerable<WrittenChoice?> all) => all.OfType<WrittenChoice>();
+    private static IEnumerable<WrittenSelector> Written(IEnumerable<WrittenSelector?> all) => all.OfType<WrittenSelector>();
 }

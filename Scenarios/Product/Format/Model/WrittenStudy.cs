@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Joiners">The new nodes; null for none.</param>
 /// <param name="Operators">The low-level <c>operators</c> section with the downtime and the swap delay.</param>
 internal sealed record WrittenStudy(
-    Place At, IReadOnlyList<StrategySetup> Strategies, StudyChange Change, StudyRollout Rollout,
+    SourcePosition At, IReadOnlyList<StrategySetup> Strategies, StudyChange Change, StudyRollout Rollout,
     StudyRestarts? Restarts, YamlMapping? Restores, StudyJoiners? Joiners, YamlMapping Operators)
 {
     /// <summary>The keys of a scenario with this study, in which inputs find their values.</summary>
@@ -30,7 +30,7 @@ internal sealed record WrittenStudy(
     public WrittenOrderings? Orderings { get; init; }
 
     /// <summary>The factor of <c>time-compression</c>, and where it is written; null for <c>auto</c>.</summary>
-    public (int Factor, Place At)? Compression { get; init; }
+    public (int Factor, SourcePosition At)? Compression { get; init; }
 
     /// <summary>
     /// Whether the old image stops one block late: it still executes the first block of a new protocol version, under
@@ -149,7 +149,7 @@ internal sealed record StudyChange(long ChunksAffected, StudyBug? Bug)
 /// <param name="MaxOffline">The share of a role that the rollout may take offline; null for the default.</param>
 /// <param name="Never">The probability that a node misses its wave.</param>
 internal sealed record StudyRollout(
-    IReadOnlyList<long> Due, (SimDuration Time, Place At)? Over, bool CrossesSwitchover, long? MaxOffline, long Never)
+    IReadOnlyList<long> Due, (SimDuration Time, SourcePosition At)? Over, bool CrossesSwitchover, long? MaxOffline, long Never)
 {
     /// <summary>How long before activation the new image is on every disk; null if it comes with the restart.</summary>
     public SimDuration? Staged { get; init; }
@@ -163,7 +163,7 @@ internal sealed record StudyRollout(
 
     /// <summary>How many execution nodes the first of those waves have, and where that is written; null for one each.
     /// </summary>
-    public (IReadOnlyList<long> Sizes, Place At)? Together { get; init; }
+    public (IReadOnlyList<long> Sizes, SourcePosition At)? Together { get; init; }
 
     public VerifierOrder Order { get; init; }
 
@@ -216,5 +216,5 @@ internal sealed record StudyJoiners(long Share, long OnOldImage)
 {
     /// <summary>The real time from the first join to the activation, and where it is written; null for the default.
     /// </summary>
-    public (SimDuration Time, Place At)? Before { get; init; }
+    public (SimDuration Time, SourcePosition At)? Before { get; init; }
 }

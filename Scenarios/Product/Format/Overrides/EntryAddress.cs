@@ -11,7 +11,7 @@ internal sealed record EntryAddress(Field? Kind, string Text = "")
     /// <summary>The keys whose value is an entry's name, or its kind.</summary>
     private static readonly string[] NameKeys = ["name", "kind", "act", "when", "image"];
 
-    public static bool HasNames(Shape entry) => entry.Fields.Any(one => NameKeys.Contains(one.Key));
+    public static bool HasNames(YamlShape entry) => entry.Fields.Any(one => NameKeys.Contains(one.Key));
 
     public static int? NumberOf(string? word) =>
         int.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? number : null;

@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Format;
 internal sealed record EntryStep(Field Field, EntryAddress? Entry = null)
 {
     public bool IsSelector =>
-        (Entry is null ? Field.Shape : Field.Shape.EntryForm!).Forms.Contains(ChoiceFormat.Section);
+        (Entry is null ? Field.Shape : Field.Shape.EntryForm!).Forms.Contains(SelectorFormat.Section);
 
     public IReadOnlyList<YamlNode> ItemsIn(YamlMapping? keys) =>
         keys?.Find(Field.Key) is { } list ? Field.Shape.ListForm!.ItemsOf(list) : [];
@@ -39,7 +39,7 @@ internal sealed class EntryKey(EntryStep[] steps)
     public Field? Kind => steps[Outermost].Entry!.Kind ?? steps[Outermost].Field.Shape.EntryForm!.Kinds
         .Select(one => one.Kind).FirstOrDefault(kind => kind == steps[Outermost + 1].Field);
 
-    public bool IsOfTrouble => Troubles.Lists.Contains(Root);
+    public bool IsOfTrouble => InjectedFaults.Lists.Contains(Root);
 
     public bool IsHappening => steps.Any(step => Happenings.Contains(step.Field.Key));
 
@@ -49,7 +49,7 @@ internal sealed class EntryKey(EntryStep[] steps)
     public string Path => field ??= string.Join('.', WordsFrom(0));
 
     /// <summary>Unlike the scenario's own entry, an override may select no node.</summary>
-    public Shape Shape => IsSize && Leaf.Key is Count ? Scalars.Whole(0, 10_000) : Leaf.Shape;
+    public YamlShape Shape => IsSize && Leaf.Key is Count ? Scalars.Whole(0, 10_000) : Leaf.Shape;
 
     public string Label =>
         Analysis.Report.MetricFormatter.Capitalized(steps[0].Entry is { Kind: { } kind, Text: var number }
@@ -95,7 +95,7 @@ internal sealed class EntryKey(EntryStep[] steps)
     /// <summary>For each step, the index of its entry in a layer; null where the step has no list.</summary>
     /// <param name="owner">Whose list it is, for messages.</param>
     /// <exception cref="ScenarioException">A list has no such entry, or several.</exception>
-    public int?[] PlacesIn(YamlMapping keys, Place at, string owner)
+    public int?[] PlacesIn(YamlMapping keys, SourcePosition at, string owner)
     {
         int?[] places = new int?[steps.Length];
         YamlMapping? section = keys;
@@ -174,7 +174,7 @@ internal sealed class EntryKey(EntryStep[] steps)
     {
         if (!IsOfTrouble || steps[depth].Entry!.Kind is not { } kind) return "";
         string value = FaultFormat.EntryFor(kind)?.Example
-            ?? (kind.Shape == ChoiceFormat.Section ? "{ role: consensus, share: 10% }" : "…");
+            ?? (kind.Shape == SelectorFormat.Section ? "{ role: consensus, share: 10% }" : "…");
         string period = Root == OverrideLayer.Faults ? ", during: 0s.." : "";
         return $", as in '{Root.Key}: [ {{ {kind.Key}: {value}{period} }} ]'";
     }

@@ -11,7 +11,7 @@ internal static class EntryPaths
     /// </summary>
     public static IReadOnlyList<EntryKey> OfTroubles => field ??=
     [
-        .. Troubles.Lists.SelectMany(list => Inside([new(list)]))
+        .. InjectedFaults.Lists.SelectMany(list => Inside([new(list)]))
             .Where(key => key.Steps.Count(step => step.Entry is not null) == 1),
     ];
 
@@ -27,7 +27,7 @@ internal static class EntryPaths
     public static EntryKey? Called(string name)
     {
         if (name.Split('.') is not { Length: > 1 and <= MostWords } words || words.Contains("")) return null;
-        IEnumerable<string> lists = Troubles.Lists
+        IEnumerable<string> lists = InjectedFaults.Lists
             .Where(list => list.Shape.EntryForm!.Kinds.Any(one => one.Kind.Key == words[0])).Select(list => list.Key);
         return Prefixes.Prepend("").Concat(lists.Select(list => $"{list}."))
             .SelectMany(prefix => Parse(OverrideLayer.Inputs, (prefix + name).Split('.')))
@@ -71,7 +71,7 @@ internal static class EntryPaths
             : plain.Concat(ParseKind(key, entry, words)).Concat(ParseName(key, entry, words));
     }
 
-    private static IEnumerable<EntryStep[]> ParseKind(Field list, Shape entry, string[] words)
+    private static IEnumerable<EntryStep[]> ParseKind(Field list, YamlShape entry, string[] words)
     {
         string number = EntryAddress.NumberOf(words.ElementAtOrDefault(1)) is null ? "" : words[1];
         string[] rest = words[(number is "" ? 1 : 2)..];
@@ -81,7 +81,7 @@ internal static class EntryPaths
                select (EntryStep[])[new(list, new(one.Kind, number)), .. tail];
     }
 
-    private static IEnumerable<EntryStep[]> ParseName(Field list, Shape entry, string[] words) =>
+    private static IEnumerable<EntryStep[]> ParseName(Field list, YamlShape entry, string[] words) =>
         from length in Enumerable.Range(0, words.Length)
         let text = string.Join('.', words[..length])
         where text is "" || EntryAddress.NumberOf(text) is not null || EntryAddress.HasNames(entry)

@@ -60,7 +60,7 @@ internal static class ExpansionFormat
         (Levels.Key, arm.Factors is [] ? null
             : Yaml.Mapping([.. arm.Factors.Select(level => (level.Factor, (object?)level.Text.Trim('"', '\'')))])));
 
-    private static StudyArm ReadArm(Values at)
+    private static StudyArm ReadArm(SectionReader at)
     {
         (string set, string series) = (at.Get(Set), at.Or(Series, at.Get(Set)));
         YamlEntry[] levels = [.. at.Or(Levels, []).Select(level =>

@@ -55,7 +55,7 @@ internal static class InputList
 
     /// <summary>The name that a text means, whatever its case and punctuation; null for none.</summary>
     public static string? Spelt(string text) => Called(text) is not null ? text
-        : Nearest.Same(text, [.. Declared.Keys]) ?? Nearest.Same(text, [.. Endings.Keys])
+        : Suggestions.Same(text, [.. Declared.Keys]) ?? Suggestions.Same(text, [.. Endings.Keys])
             ?? EntryCalled(text.ToLowerInvariant())?.Path;
 
     /// <summary>The name of the input that a sweep, an axis or a search varies by single values.</summary>
@@ -68,11 +68,11 @@ internal static class InputList
 
     /// <summary>Why a name cannot be varied by single values, or what it may mean.</summary>
     public static string Advice(string text) => (Spelt(text) is { } name ? Called(name)!.Refusal : null)
-        ?? KeyHints.InSweep(text) ?? Nearest.Allowed(text, [.. Names], "flowsim schema");
+        ?? KeyHints.InSweep(text) ?? Suggestions.Allowed(text, [.. Names], "flowsim schema");
 
     /// <summary>The only input that axes and sliders call so, such as <c>Min timeout</c>; null for none.</summary>
     public static InputPath? Labelled(string text) => InStudies
-        .Where(one => one.Field.Label is { } label && Nearest.IsSame(label, text))
+        .Where(one => one.Field.Label is { } label && Suggestions.IsSame(label, text))
         .ToArray() is [var only] ? only : null;
 
     /// <summary>Why no layer can override a path of the scenario; null if that is not declared.</summary>
@@ -105,7 +105,7 @@ internal static class InputList
         if (input.IsScripted && InStudies.Any(one => one.Field.Synonyms.Contains(name)))
             return true;
         if (CountKey.MeantBy(name) is { } count) return count.Field != input.Field;
-        return ScenarioFormat.Section.Fields.Concat(SetFormat.Section.Fields).Concat(OtherWorldFormat.Section.Fields)
+        return ScenarioFormat.Section.Fields.Concat(SetFormat.Section.Fields).Concat(VariantFormat.Section.Fields)
                 .Any(key => key.Key == name)
             || ByLastWord[name].Any(other => other.Field.Key.Length > name.Length);
     }

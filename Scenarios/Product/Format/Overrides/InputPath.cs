@@ -17,8 +17,8 @@ internal sealed class InputPath(Field[] chain)
     public string Path { get; } = string.Join('.', chain.Select(one => one.Key));
 
     /// <summary>Its path in a scenario or model variant.</summary>
-    public string ScenarioPath => Count is { } count ? $"{WorldFormat.Nodes.Key}.{NodesFormat.NameOf(count.Role)}"
-        : IsParameter ? $"{WorldFormat.Parameters.Key}.{Path}"
+    public string ScenarioPath => Count is { } count ? $"{ModelFormat.Nodes.Key}.{NodesFormat.NameOf(count.Role)}"
+        : IsParameter ? $"{ModelFormat.Parameters.Key}.{Path}"
         : Path;
 
     /// <summary>The entry of a list that it belongs to; null for other inputs.</summary>
@@ -40,7 +40,7 @@ internal sealed class InputPath(Field[] chain)
 
     public bool IsScripted => Root == OverrideLayer.Upgrade;
 
-    public bool IsParameter => OverrideLayer.HomeOf(Root) == WorldFormat.Parameters;
+    public bool IsParameter => OverrideLayer.HomeOf(Root) == ModelFormat.Parameters;
 
     /// <summary>Whether it repeats another input for a release or a scripted upgrade, and leaves that its short name.
     /// </summary>
@@ -51,11 +51,11 @@ internal sealed class InputPath(Field[] chain)
     public bool IsOfSurroundings => Entry is not null || OverrideLayer.Surroundings.Contains(Root);
 
     /// <summary>Whether it is something that a network meets, so that its values are no rivals.</summary>
-    public bool IsOfEnvironment => Entry?.IsHappening ?? (IsOfSurroundings || Root == WorldFormat.Processing
+    public bool IsOfEnvironment => Entry?.IsHappening ?? (IsOfSurroundings || Root == ModelFormat.Processing
         || chain is [{ Key: "pipeline" }, { Key: "workload" }, ..]);
 
     /// <summary>Whether it changes how long a message or a step of a node takes.</summary>
-    public bool IsOfDelay => Root == WorldFormat.Network || Root == WorldFormat.Processing
+    public bool IsOfDelay => Root == ModelFormat.Network || Root == ModelFormat.Processing
         || FaultFormat.EntryFor(Entry?.Kind) is { Delays: true };
 
     /// <summary>Whether a higher value is easier on the network, as more bandwidth is.</summary>
@@ -161,7 +161,7 @@ internal sealed class InputPath(Field[] chain)
         ValueIn(keys) is var value && RestartFormat.IsOncePerUpgrade(value) ? Yaml.Word(Field.None) : value;
 
     /// <summary>Whether a value turns the enclosing section off: <c>none</c>, if it is one of the stops.</summary>
-    public bool TurnsOff(YamlNode? value) => value is YamlScalar word && Nearest.IsSame(word.Text, Field.None)
+    public bool TurnsOff(YamlNode? value) => value is YamlScalar word && Suggestions.IsSame(word.Text, Field.None)
         && Field.Default is not Field.None && Field.Stops?.Contains(Field.None) is true;
 
     /// <summary>A layer with this input's value; null removes it.</summary>
@@ -175,7 +175,7 @@ internal sealed class InputPath(Field[] chain)
     {
         if (Count is not null) return keys.Put(value, ScenarioPath.Split('.'));
         if (!IsParameter) return Put(keys, value);
-        string section = WorldFormat.Parameters.Key;
+        string section = ModelFormat.Parameters.Key;
         return keys.With(section, Put(keys.Find(section) as YamlMapping ?? new(value?.At ?? keys.At, []), value));
     }
 
@@ -204,7 +204,7 @@ internal sealed class InputPath(Field[] chain)
         foreach (Field one in chain)
         {
             node = (node as YamlMapping)?.Find(one.Key) is { SaysNothing: false } own ? own : otherwise(one);
-            if (one != Field && node is YamlScalar word && !(one.OnWord is { } on && Nearest.IsSame(word.Text, on)))
+            if (one != Field && node is YamlScalar word && !(one.OnWord is { } on && Suggestions.IsSame(word.Text, on)))
                 return (node, false);
         }
 

@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Format;
 /// </remarks>
 /// <param name="set">Null for the sets that change nothing.</param>
 /// <param name="variants">In ascending precedence.</param>
-internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<OtherWorld> variants)
+internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> variants)
 {
     private YamlMapping Own => field ??= set?.Sections ?? Yaml.Mapping();
 
@@ -70,11 +70,11 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<OtherWorld> varia
     private static YamlMapping Applied(YamlMapping keys, Edit edit)
     {
         YamlMapping edited = edit.Key.Put(keys, edit.Value, edit.Places);
-        if (edit.SectionsIn(keys)[^2] is not { Entries.Count: > 1 } before || !ChoiceFormat.Group.IsSetIn(before)
-            || edit.Key.Leaf == ChoiceFormat.Group) return edited;
+        if (edit.SectionsIn(keys)[^2] is not { Entries.Count: > 1 } before || !SelectorFormat.Group.IsSetIn(before)
+            || edit.Key.Leaf == SelectorFormat.Group) return edited;
         YamlMapping after = edit.SectionsIn(edited)[^2]!;
         return (YamlMapping)Rewritten(edited, node =>
-            ChoiceFormat.Group.IsSetIn(node) && FlowText.Of(node) == FlowText.Of(before) ? after : node)!;
+            SelectorFormat.Group.IsSetIn(node) && FlowText.Of(node) == FlowText.Of(before) ? after : node)!;
     }
 
     /// <summary>Leaves out the entries that now select no node.</summary>
@@ -86,7 +86,7 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<OtherWorld> varia
             int selector = Array.FindLastIndex(edit.Key.Steps, step => step.IsSelector);
             YamlMapping?[] sections = edit.SectionsIn(keys);
             if (selector < 0 || !SelectsNobody(sections[selector])) continue;
-            if (ChoiceFormat.Group.IsSetIn(sections[selector]))
+            if (SelectorFormat.Group.IsSetIn(sections[selector]))
                 throw edit.Value.At.Error("a group needs at least one node; write a set without its steps instead");
             empty.Add(sections[Array.FindLastIndex(edit.Places[..selector], place => place is not null)]);
         }

@@ -27,33 +27,33 @@ internal static class OverrideLayer
         new ListShape<WrittenFault>("a list of faults", FaultFormat.Shape, 0, 10_000),
         "Replaces the scenario's 'faults'; [] removes them. A path such as faults.crash.share changes one entry.");
 
-    public static readonly Field<IReadOnlyList<WrittenLiar>> Liars = new("liars", Applies.Always,
-        new ListShape<WrittenLiar>("a list of Byzantine behaviours", LiarFormat.Shape, 0, 1_000),
+    public static readonly Field<IReadOnlyList<WrittenByzantine>> Liars = new("liars", Applies.Always,
+        new ListShape<WrittenByzantine>("a list of Byzantine behaviours", ByzantineFormat.Shape, 0, 1_000),
         "Replaces the scenario's 'liars'; [] removes them. A path such as liars.late-leader.count changes one entry.");
 
     /// <summary>The inputs that lie outside the nodes' software.</summary>
-    public static readonly IReadOnlyList<Field> Surroundings = [WorldFormat.Network, Outages, Faults, Liars];
+    public static readonly IReadOnlyList<Field> Surroundings = [ModelFormat.Network, Outages, Faults, Liars];
 
     /// <summary>The top-level inputs, as a set has them. All others lie inside these.</summary>
     public static readonly IReadOnlyList<Field> Inputs =
     [
-        WorldFormat.Epoch, WorldFormat.Protocol, .. ParameterFormat.Written, .. CountKey.Fields, StudyFormat.InSet,
-        WorldFormat.Pipeline, WorldFormat.Processing, .. Surroundings, State, Upgrade, SetConfigFormat.InSet,
+        ModelFormat.Epoch, ModelFormat.Protocol, .. ParameterFormat.Written, .. CountKey.Fields, StudyFormat.InSet,
+        ModelFormat.Pipeline, ModelFormat.Processing, .. Surroundings, State, Upgrade, SetConfigFormat.InSet,
     ];
 
     /// <summary>The lists that a layer removes with <c>none</c>, as with <c>[]</c>.</summary>
     public static IReadOnlyList<string> Removable => [Faults.Key, Liars.Key];
 
-    private static string Parameters => WorldFormat.Parameters.Key;
+    private static string Parameters => ModelFormat.Parameters.Key;
 
-    private static string Nodes => WorldFormat.Nodes.Key;
+    private static string Nodes => ModelFormat.Nodes.Key;
 
     /// <summary>Whether a layer cannot override the keys inside a top-level input one by one.</summary>
     public static bool IsReplacedWhole(Field root) => root.OnlyInSets is not null;
 
     /// <summary>The key of a scenario under which a top-level input is written.</summary>
-    public static Field HomeOf(Field root) => ParameterFormat.Written.Contains(root) ? WorldFormat.Parameters
-        : CountKey.Fields.Contains(root) ? WorldFormat.Nodes
+    public static Field HomeOf(Field root) => ParameterFormat.Written.Contains(root) ? ModelFormat.Parameters
+        : CountKey.Fields.Contains(root) ? ModelFormat.Nodes
         : root;
 
     /// <summary>The field of an <see cref="EntryKey"/>'s path; null for any other key.</summary>
@@ -66,7 +66,7 @@ internal static class OverrideLayer
     /// <summary>A layer's <see cref="Surroundings"/>, with its changes to the entries of any list.</summary>
     public static YamlMapping SurroundingsIn(YamlMapping keys) => keys with
     {
-        Entries = [.. new Values(keys).Only(Surroundings).Entries.Where(entry =>
+        Entries = [.. new SectionReader(keys).Only(Surroundings).Entries.Where(entry =>
             entry.Key.Text is "faults" or "liars" ? !entry.Value.IsNull : !entry.Value.SaysNothing),
             .. EntryEdits(keys).Entries],
     };
@@ -84,7 +84,7 @@ internal static class OverrideLayer
         Nested(Opened(Opened(written, Parameters, ""), Nodes, $"{Nodes}."), SetFormat.Section, isSet: true);
 
     /// <summary>The same for a condition, or an alternative to an assumption.</summary>
-    public static YamlMapping OfVariant(YamlMapping written) => Nested(written, OtherWorldFormat.Section, isSet: false);
+    public static YamlMapping OfVariant(YamlMapping written) => Nested(written, VariantFormat.Section, isSet: false);
 
     private static bool IsOfEntry(string key) =>
         key.Contains('.') && InputList.Called(key)?.Entry?.Path == key;
@@ -107,7 +107,7 @@ internal static class OverrideLayer
         return keys with { Entries = [.. keys.With(section, null).Entries, .. moved] };
     }
 
-    private static YamlMapping Nested(YamlMapping written, Shape section, bool isSet)
+    private static YamlMapping Nested(YamlMapping written, YamlShape section, bool isSet)
     {
         List<(YamlEntry Entry, InputPath Input)> named = [];
         foreach (YamlEntry entry in written.Entries)

@@ -14,7 +14,7 @@ internal static class Overrides
         layers.Aggregate((lower, upper) => (YamlMapping)SetFormat.Section.Merge(lower, upper));
 
     /// <summary>The inputs that a profile, scenario or variant writes, as the keys of a set.</summary>
-    public static YamlMapping AsSet(YamlMapping keys) => new Values(WithSetNames(keys))
+    public static YamlMapping AsSet(YamlMapping keys) => new SectionReader(WithSetNames(keys))
         .Only([.. OverrideLayer.Inputs.Except([.. CountKey.Fields, OverrideLayer.State, SetConfigFormat.InSet])])
         .With(OverrideLayer.EntryEdits(keys));
 
@@ -22,15 +22,15 @@ internal static class Overrides
     /// </summary>
     public static YamlMapping WithSetNames(YamlMapping keys) => CountKey.All
         .Aggregate(keys, (all, count) => all.With(count.Key, count.UnderNodes(keys)))
-        .With(Flags.Expand(keys.Find(WorldFormat.Parameters.Key) as YamlMapping ?? Yaml.Mapping()));
+        .With(Flags.Expand(keys.Find(ModelFormat.Parameters.Key) as YamlMapping ?? Yaml.Mapping()));
 
     /// <summary>A set with the values of the variants that take precedence over it.</summary>
-    public static WrittenSet Under(WrittenSet set, params IEnumerable<OtherWorld> variants) => variants
+    public static WrittenSet Under(WrittenSet set, params IEnumerable<ModelVariant> variants) => variants
         .Where(variant => variant.OverridesSets)
         .Aggregate(set, (own, variant) => own.Overridden(Shared(variant.Keys, own.Keys)));
 
     /// <summary>The <c>upgrade-study</c> that a set runs under some variants.</summary>
-    public static YamlNode Study(WrittenScenario text, WrittenSet set, params IReadOnlyList<OtherWorld> variants) =>
+    public static YamlNode Study(WrittenScenario text, WrittenSet set, params IReadOnlyList<ModelVariant> variants) =>
         Layers.Merged(StudyFormat.Key.Shape, text.At,
         [
             text.Source!.Find(StudyFormat.Key.Key), .. variants.Select(one => one.Study),
@@ -39,7 +39,7 @@ internal static class Overrides
 
     /// <summary>A variant with the default that it changes for some set: with rules, switches or flags, no chunk is
     /// affected.</summary>
-    public static OtherWorld WithImplied(WrittenScenario text, OtherWorld variant)
+    public static ModelVariant WithImplied(WrittenScenario text, ModelVariant variant)
     {
         InputPath chunks = InputList.Called("chunks-affected")!, change = InputList.Called("upgrade-study.change")!;
         bool HasRules(YamlMapping keys) =>
@@ -55,7 +55,7 @@ internal static class Overrides
     /// <summary>The sets that replace a value of a variant with their own.</summary>
     /// <param name="scenario">The scenario's keys if they also take precedence, as over a profile's variant.</param>
     public static CancelledOverride[] Cancelled(
-        string name, OtherWorld variant, IReadOnlyList<WrittenSet> sets, YamlMapping? scenario)
+        string name, ModelVariant variant, IReadOnlyList<WrittenSet> sets, YamlMapping? scenario)
     {
         CancelledOverride[] all =
         [
@@ -74,7 +74,7 @@ internal static class Overrides
     }
 
     /// <summary>A variant's changes to entries that the set replaces, or changes under another path.</summary>
-    private static IEnumerable<string> LostEdits(OtherWorld variant, WrittenSet set) =>
+    private static IEnumerable<string> LostEdits(ModelVariant variant, WrittenSet set) =>
         from edit in ListEdits.In(variant.World)
         where edit.Key.List.WrittenIn(set.Sections) is not null
             || ListEdits.In(set.Surroundings).Any(own => own.Key.Path != edit.Key.Path && own.Key.Overlaps(edit.Key))

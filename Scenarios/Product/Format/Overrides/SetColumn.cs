@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>What one heading of a <see cref="SetTable"/> gives each set. If sets are columns, it is a row.</summary>
 /// <param name="Name">The key of a set, or the path of an input, that the heading means.</param>
 /// <param name="Unit">The heading's unit, which applies to the cells without one; empty for none.</param>
-internal sealed record SetColumn(YamlScalar Heading, string Name, Shape Shape, string Unit)
+internal sealed record SetColumn(YamlScalar Heading, string Name, YamlShape Shape, string Unit)
 {
     public const string OfNames = "name", OfDescriptions = "description";
 
@@ -85,8 +85,8 @@ internal sealed record SetColumn(YamlScalar Heading, string Name, Shape Shape, s
 
     private static SetColumn? Named(YamlScalar heading, string text, string unit)
     {
-        if (Nearest.Same(text, ForName) is not null) return new(heading, OfNames, Scalars.SetName, "");
-        if (Nearest.Same(text, ForDescription) is not null) return new(heading, OfDescriptions, Scalars.Text, "");
+        if (Suggestions.Same(text, ForName) is not null) return new(heading, OfNames, Scalars.SetName, "");
+        if (Suggestions.Same(text, ForDescription) is not null) return new(heading, OfDescriptions, Scalars.Text, "");
         InputPath? input = (InputList.Spelt(text) ?? InputList.Spelt(text.ToLowerInvariant())) is { } name
             ? InputList.Called(name)
             : InputList.Labelled(text);

@@ -19,7 +19,7 @@ internal sealed record SetGrid(Line Headings, IReadOnlyList<Line> Sets)
     public IReadOnlyList<int>? Columns { get; init; }
 
     /// <summary>The empty row or column that precedes the first set; null for none.</summary>
-    public (Place At, string Name)? Gap { get; init; }
+    public (SourcePosition At, string Name)? Gap { get; init; }
 
     /// <summary>Notes on what the table may mean otherwise.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
@@ -91,7 +91,7 @@ internal sealed record SetGrid(Line Headings, IReadOnlyList<Line> Sets)
         (Line[] sets, var notes) = AlignedRows.Of(table, header, [.. rows.Select(i => table.Rows[i])]);
         bool hasUnits = sets is [var first, ..] && AreUnits(first, header);
         int firstSet = rows.ElementAtOrDefault(hasUnits ? 1 : 0);
-        Place[] gaps = [.. table.Gaps.Where(gap => gap.Before > start && gap.Before <= firstSet).Select(gap => gap.At)];
+        SourcePosition[] gaps = [.. table.Gaps.Where(gap => gap.Before > start && gap.Before <= firstSet).Select(gap => gap.At)];
         return new SetGrid(header, hasUnits ? sets[1..] : sets)
         {
             Units = hasUnits ? sets[0] : [],

@@ -19,7 +19,7 @@ internal sealed class SetTable
         var table = TableText.Read(file, hasComments: true, MostColumns);
         grid = SetGrid.Of(table);
         columns = [.. Columns().Select(WithUnit)];
-        Place header = grid.Headings[0].At;
+        SourcePosition header = grid.Headings[0].At;
         if (grid.Sets is []) throw header.Error("the table has no set; write one in each row below this header");
         if (grid.Sets.Count > SetFormat.Most)
             throw header.Error(FormattableString.Invariant(
@@ -30,12 +30,12 @@ internal sealed class SetTable
     }
 
     /// <summary>The list under <c>sets</c>. Editors also accept a table, which is read before this shape is.</summary>
-    public static Shape<IReadOnlyList<WrittenSet>> Shape { get; } = new ListOrPath(
+    public static YamlShape<IReadOnlyList<WrittenSet>> Shape { get; } = new ListOrPath(
         new ListShape<WrittenSet>("a list of at least one parameter set", SetFormat.Section, 0, SetFormat.Most));
 
     /// <summary>A scenario file in which the sets of each table stand in the place of its path.</summary>
     /// <exception cref="ScenarioException">A table has an error.</exception>
-    public static YamlNode Applied(YamlNode file, Closure files)
+    public static YamlNode Applied(YamlNode file, SourceFiles files)
     {
         if (file is not YamlMapping root || root.Find("scenarios") is not { } all
             || all.Each.Count > ScenarioFormat.Most || !all.Each.Any(one => PathIn(one) is not null)) return file;
@@ -78,7 +78,7 @@ internal sealed class SetTable
         return SetGrid.IsEmpty(unit) ? column : column with { Unit = SetColumn.UnitIn(unit) };
     }
 
-    private YamlList Sets(Place at) =>
+    private YamlList Sets(SourcePosition at) =>
         new(at, [.. grid.Sets.Select(SetOf)]) { Notes = [.. grid.Notes, .. NoBaseline(), .. NotInherited()] };
 
     private YamlMapping SetOf(IReadOnlyList<YamlScalar> cells, int index)
@@ -86,7 +86,7 @@ internal sealed class SetTable
         YamlScalar first = cells[0];
         YamlScalar unnamed = new(first.At, FormattableString.Invariant($"set-{index + 1}"), IsQuoted: false);
         YamlMapping set = new(first.At, []);
-        if (index > 0 && Nearest.Same(first.Text, ["total", "totals", "sum", "average", "mean"]) is not null)
+        if (index > 0 && Suggestions.Same(first.Text, ["total", "totals", "sum", "average", "mean"]) is not null)
         {
             string before = grid.Columns is null ? "rows above" : "columns before it";
             throw first.At.Error($"'{first.Text}' seems to sum up the {before}; remove or rename this {grid.OfSet}");
@@ -132,13 +132,13 @@ internal sealed class SetTable
             + $"scenario's value, and not the {grid.Sets[0][row].Text} of {grid.ColumnOf(0)}; write the value it needs";
     }
 
-    private sealed class ListOrPath(ListShape<WrittenSet> list) : Shape<IReadOnlyList<WrittenSet>>
+    private sealed class ListOrPath(ListShape<WrittenSet> list) : YamlShape<IReadOnlyList<WrittenSet>>
     {
         public override string Expected => list.Expected;
 
-        public override IReadOnlyList<Shape> Inner => list.Inner;
+        public override IReadOnlyList<YamlShape> Inner => list.Inner;
 
-        internal override IEnumerable<Shape> Forms => [];
+        internal override IEnumerable<YamlShape> Forms => [];
 
         public override bool TakesNothing => true;
 

@@ -187,7 +187,7 @@ internal sealed class SetsInColumns
     {
         if (start < 0 || IsDeclared || Header[key].Text is "" || SetColumn.Find(Header[key]) is not null) return;
         bool hasValue = Header.Skip(key + 1).Any(cell => cell.Text is [>= '0' and <= '9' or '.' or '-', ..]);
-        if (!hasValue && Nearest.Closest(Header[key].Text, [.. InputList.Names]) is null) return;
+        if (!hasValue && Suggestions.Closest(Header[key].Text, [.. InputList.Names]) is null) return;
         throw Header[key].At.Error($"'{Header[key].Text}' is not an input; write 'parameter' here if this row names "
             + $"the sets, or else the input's name; {InputList.Advice(Header[key].Text)}");
     }

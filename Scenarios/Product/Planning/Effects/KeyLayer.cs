@@ -28,8 +28,8 @@ internal sealed class KeyLayer(KeyWriter writer, string? name, YamlMapping keys)
         YamlMapping own = Nested.Aggregate(text.Source!, (all, key) => all.With(key, null));
         if (own.Find("grid") is YamlMapping grid)
             own = own.With("grid", grid.With("strategies", null).With("cases", null));
-        if (own.Find(WorldFormat.Parameters.Key) is YamlMapping parameters)
-            own = own.With(WorldFormat.Parameters.Key, Flags.Expand(parameters));
+        if (own.Find(ModelFormat.Parameters.Key) is YamlMapping parameters)
+            own = own.With(ModelFormat.Parameters.Key, Flags.Expand(parameters));
         return new KeyLayer(KeyWriter.Scenario, null, own);
     }
 
@@ -37,7 +37,7 @@ internal sealed class KeyLayer(KeyWriter writer, string? name, YamlMapping keys)
     /// </summary>
     public static KeyLayer Of(WrittenSet set) =>
         new(KeyWriter.Set, set.Name, set.Sections.With("state", null)
-            .With(WorldFormat.Parameters.Key, set.Parameters.Entries.Count > 0 ? set.Parameters : null))
+            .With(ModelFormat.Parameters.Key, set.Parameters.Entries.Count > 0 ? set.Parameters : null))
         {
             IsSwept = set.Levels.Count > 0,
         };
@@ -52,6 +52,6 @@ internal sealed class KeyLayer(KeyWriter writer, string? name, YamlMapping keys)
     public static KeyLayer Of(GridLayer line) =>
         new(KeyWriter.Set, line.Name.Text, Yaml.Mapping(("upgrade", line.Upgrade), ("protocol", line.Protocol)));
 
-    public static KeyLayer Of(KeyWriter writer, string name, OtherWorld variant) => new(writer, name,
+    public static KeyLayer Of(KeyWriter writer, string name, ModelVariant variant) => new(writer, name,
         variant.Keys with { Entries = [.. variant.Keys.Entries, .. variant.Additions] });
 }

@@ -17,7 +17,7 @@ internal sealed class KeyVerdict(WrittenKey first)
 
     public List<KeyNeed> Obstacles { get; } = [];
 
-    public HashSet<(Place, string)> Origins { get; } = [];
+    public HashSet<(SourcePosition, string)> Origins { get; } = [];
 
     /// <summary>The layers that write it, each with a set that has the layer.</summary>
     public List<(KeyLayer Layer, string Set)> Writers { get; } = [];
@@ -51,7 +51,7 @@ internal sealed class KeyVerdicts
 
         // A key may be meant for one of the scenario's own assumptions, which only some commands run.
         IEnumerable<string> assumed = text.Assumed.SelectMany(one =>
-            one.Instead.Select(other => OtherWorlds.NameOf((one.Name.Text, other.Name.Text))));
+            one.Instead.Select(other => ScenarioVariants.NameOf((one.Name.Text, other.Name.Text))));
         foreach (string variantName in assumed.Except(variants.Select(one => one.World!))
             .TakeWhile(_ => verdicts.Values.Any(one => !one.IsUsed)))
         {

@@ -70,7 +70,7 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet
     {
         WrittenScenario text = scenario.Inputs!.Text;
         bool isChallenge = scenario.Challenge.Contains(scenario.World);
-        foreach (OtherWorld variant in scenario.VariantLayers.Below.Concat(scenario.VariantLayers.Above))
+        foreach (ModelVariant variant in scenario.VariantLayers.Below.Concat(scenario.VariantLayers.Above))
         {
             if (text.Conditions.Concat(text.Assumed.SelectMany(one => one.Instead)).Contains(variant))
                 yield return KeyLayer.Of(KeyWriter.Variant, scenario.World!, variant);

@@ -52,7 +52,7 @@ internal static class SharedSchedule
 
     /// <summary>A scenario without some keys, and without the rows of its sweep that write them.</summary>
     /// <param name="areRows">Whether the keys are rows of a table, which must not be left empty.</param>
-    private static YamlMapping Without(YamlMapping scenario, HashSet<(Place At, string)> origins, bool areRows)
+    private static YamlMapping Without(YamlMapping scenario, HashSet<(SourcePosition At, string)> origins, bool areRows)
     {
         if (scenario.Find(SweepFormat.Sweep.Key) is YamlMapping sweep)
         {

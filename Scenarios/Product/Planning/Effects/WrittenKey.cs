@@ -42,7 +42,7 @@ internal sealed class WrittenKey(WrittenKey? parent, string name, Field definiti
         Field.Condition is RunCondition condition && condition.IsPerRow == IsRow ? condition.All : [];
 
     /// <summary>The same in all scenarios that share the key through a YAML alias.</summary>
-    public (Place, string) Origin => (value.At, name);
+    public (SourcePosition, string) Origin => (value.At, name);
 
     /// <summary>The keys of a layer, each section before its keys.</summary>
     /// <param name="layer">Keys of a scenario.</param>

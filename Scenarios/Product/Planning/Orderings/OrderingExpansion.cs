@@ -65,9 +65,9 @@ internal static class OrderingExpansion
                 OrderingArms = [.. arms.Select(arm => arm.Arm)],
                 Premises =
                 [
-                    new("release", "The release changes the result of every chunk."), StudyPremises.NoBug,
+                    new("release", "The release changes the result of every chunk."), StudyAssumptions.NoBug,
                     new("nodes", "Each ordering tests one event of one node."),
-                    .. OperatorPremises.Habits("orderings", Invariant($"{OrderingGrid.SwapDelaySeconds} s"),
+                    .. OperatorAssumptions.Habits("orderings", Invariant($"{OrderingGrid.SwapDelaySeconds} s"),
                         Invariant($"{OrderingGrid.DowntimeSeconds} s")).Under("operators"),
                 ],
             },
@@ -122,7 +122,7 @@ internal static class OrderingExpansion
     {
         if ((section as YamlMapping)?.Entries.FirstOrDefault(entry => !entry.Value.SaysNothing
             && entry.Value is not YamlScalar { Text: Field.None or CompressionFormat.Auto }
-            && !allowed.Any(key => Nearest.IsSame(key, entry.Key.Text))) is { Key: var other })
+            && !allowed.Any(key => Suggestions.IsSame(key, entry.Key.Text))) is { Key: var other })
             throw other.At.Error("'orderings' simulates fixed events on a fixed network, with all chunks affected and "
                 + $"no bug, so '{other.Text}' does not apply; remove it, or edit the output of 'flowsim plan FILE "
                 + "--expand'");

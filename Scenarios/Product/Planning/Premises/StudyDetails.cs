@@ -3,14 +3,14 @@ using static FlowSim.Scenarios.Planning.StudyText;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>What a reader needs beyond the <see cref="StudyPremises"/>, none of which this repeats.</summary>
+/// <summary>What a reader needs beyond the <see cref="StudyAssumptions"/>, none of which this repeats.</summary>
 internal static class StudyDetails
 {
     /// <summary>A paragraph each on the other values, the schedule, the strategies, the nodes and the clock.</summary>
     /// <param name="own">The study's sets under one condition.</param>
-    public static IEnumerable<string> Of(RealStudy[] own)
+    public static IEnumerable<string> Of(UncompressedStudy[] own)
     {
-        RealStudy first = own[0];
+        UncompressedStudy first = own[0];
         PerSet<StudyVariant> sets = new([.. own.Select(one => one.Variant.Real)], one => StudyArms.SetOf(one.Set));
         IEnumerable<string>[] paragraphs =
         [
@@ -21,7 +21,7 @@ internal static class StudyDetails
         return paragraphs.Select(sentences => string.Join(' ', sentences)).Where(text => text.Length > 0);
     }
 
-    private static IEnumerable<string> Schedule(RealStudy real)
+    private static IEnumerable<string> Schedule(UncompressedStudy real)
     {
         (_, StudySchedule schedule, StudyClock clock, _) = real;
         string RealSpan(SimDuration simulated) => Span(StudySchedule.Seconds(clock.Real(simulated)));
@@ -55,7 +55,7 @@ internal static class StudyDetails
         _ => "committed phase",
     };
 
-    private static IEnumerable<string> Sharing(RealStudy[] own)
+    private static IEnumerable<string> Sharing(UncompressedStudy[] own)
     {
         if (own.Length == 1) yield break;
         yield return $"These are the times of set '{own[0].Variant.Set.Name}'. All arms share one divergence window "
@@ -71,7 +71,7 @@ internal static class StudyDetails
                 + "changes that.";
     }
 
-    private static IEnumerable<string> UnderHcu(RealStudy real, PerSet<StudyVariant> sets)
+    private static IEnumerable<string> UnderHcu(UncompressedStudy real, PerSet<StudyVariant> sets)
     {
         PerSet<StudyVariant> hcu = sets.Where(one => one.Study.Strategies.Contains(StrategySetup.Hcu));
         if (hcu.Clause(one => one.Study.Rollout.Roles.SparesOthersUnderHcu, "Under hcu") is { } sparing)
@@ -92,7 +92,7 @@ internal static class StudyDetails
     private static string? DrainHazards(StudyVariant one) =>
         one.Study.Drain is { } drain && Hazards(drain).ToArray() is [_, ..] all ? string.Join("; ", all) : null;
 
-    private static IEnumerable<string> Strategies(RealStudy real, PerSet<StudyVariant> sets)
+    private static IEnumerable<string> Strategies(UncompressedStudy real, PerSet<StudyVariant> sets)
     {
         foreach (string sentence in StudyProcedures.Assumptions(real.Simulated.Variants.Select(one => one.Real)))
             yield return sentence;
@@ -118,7 +118,7 @@ internal static class StudyDetails
                 + "releases compare nodes with the sealed chain, so their rates differ.";
     }
 
-    private static IEnumerable<string> Recovery(RealStudy real)
+    private static IEnumerable<string> Recovery(UncompressedStudy real)
     {
         if (real.All.All(one => one.Runbook is null)) yield break;
         yield return "The times under 'operators' set the planned pause and the length of each step of a recovery.";
@@ -170,7 +170,7 @@ internal static class StudyDetails
         yield return $"Reduced network: {string.Join(", ", fewer)} nodes{clusters}.";
     }
 
-    private static IEnumerable<string> Clock(RealStudy real)
+    private static IEnumerable<string> Clock(UncompressedStudy real)
     {
         if (real.Clock.Sentence is not { } sentence) yield break;
         yield return real.Clock.Factor == 1 ? sentence

@@ -19,10 +19,10 @@ internal sealed class AmbiguousBound(WrittenLimit bound, IReadOnlyList<WrittenLi
     /// <summary>The end that bounds a deterioration; null if the bound has no better and worse side.</summary>
     private string? WorseSide => metric.Criterion.Good switch
     {
-        Good.Lower => Max,
-        Good.Higher => Min,
+        PreferredDirection.Lower => Max,
+        PreferredDirection.Higher => Min,
         // Only a percentage compares absolute values.
-        Good.Zero when bound.IsRelative || MeansRelative => Max,
+        PreferredDirection.Zero when bound.IsRelative || MeansRelative => Max,
         _ => null,
     };
 

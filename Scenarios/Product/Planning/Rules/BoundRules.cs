@@ -26,14 +26,14 @@ internal static class BoundRules
     private static IEnumerable<Note> TooWide(PlannedRun[] sets)
     {
         Scenario scenario = sets[0].Scenario;
-        IEnumerable<(string What, Place At, Limit Limit, bool IsOfDifference)> bounds =
+        IEnumerable<(string What, SourcePosition At, Limit Limit, bool IsOfDifference)> bounds =
         [
             .. scenario.Limits.Where(one => !one.IsRelative)
                 .Select(one => ("limit", one.At, one.Limit, one.Than is not null)),
             .. scenario.Expectations.Where(one => !one.AsSetLimit.IsRelative)
                 .Select(one => ("expectation", one.At, one.Limit, one.Than is not null)),
             .. scenario.Map?.Text is { } map ? [("outcome", map.OutcomeAt, map.Outcome, false)]
-                : ((string, Place, Limit, bool)[])[],
+                : ((string, SourcePosition, Limit, bool)[])[],
             .. (scenario.Grid?.Text.Scoreboard ?? []).SelectMany(criterion => criterion.All)
                 .Select(one => ("condition", one.Case.At, one.Outcome, false)),
         ];
@@ -55,7 +55,7 @@ internal static class BoundRules
     /// <summary>The least and the greatest value that a metric can have; infinite where there is no bound.</summary>
     public static (double Least, double Most) RangeOf(MetricDefinition metric, IReadOnlyList<NodeSpec> nodes)
     {
-        bool isSigned = metric.Criterion.Good is Good.Zero || Signed.Contains(metric);
+        bool isSigned = metric.Criterion.Good is PreferredDirection.Zero || Signed.Contains(metric);
         return (isSigned ? double.NegativeInfinity : 0, Most() ?? double.PositiveInfinity);
 
         double? Most()

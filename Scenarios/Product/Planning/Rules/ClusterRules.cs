@@ -12,7 +12,7 @@ internal static class ClusterRules
         foreach (PlannedRun run in runs.DistinctBy(one => one.Set.Name))
         {
             Scenario scenario = run.EffectiveScenario;
-            foreach (WrittenChoice choice in Selectors.In(scenario).Where(one => one.Cluster is not null))
+            foreach (WrittenSelector choice in Selectors.In(scenario).Where(one => one.Cluster is not null))
             {
                 int last = EpochAt(run.End, run);
                 if (ClusterSelection.EpochOf(choice, scenario) <= last) continue;
@@ -25,7 +25,7 @@ internal static class ClusterRules
     /// <summary>Warns if a fault strikes a cluster's nodes only while they are spread over other clusters.</summary>
     public static IEnumerable<Note> OtherEpoch(PlannedRun run) =>
         from fault in run.EffectiveScenario.Faults
-        from choice in Selectors.OfFault(fault).OfType<WrittenChoice>()
+        from choice in Selectors.OfFault(fault).OfType<WrittenSelector>()
         where choice.Cluster is not null
         let own = ClusterSelection.EpochOf(choice, run.EffectiveScenario)
         let first = EpochAt(fault.During.From, run)

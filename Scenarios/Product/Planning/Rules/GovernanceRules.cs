@@ -18,7 +18,7 @@ internal static class GovernanceRules
         ulong freeze = protocol.Spec.FreezePeriod;
         for (int i = 0; i < plan.Governance.Count; i++)
         {
-            Place at = plan.Governance[i].Written.At;
+            SourcePosition at = plan.Governance[i].Written.At;
             switch (plan.Governance[i].Call)
             {
                 case ContractCall.SetFreezePeriod set:
@@ -44,7 +44,7 @@ internal static class GovernanceRules
         }
     }
 
-    private static void RefuseForImages(PlannedUpgrade plan, Place at, VersionBoundary boundary, bool isTakenBack)
+    private static void RefuseForImages(PlannedUpgrade plan, SourcePosition at, VersionBoundary boundary, bool isTakenBack)
     {
         SemanticVersion version = SemanticVersion.Parse(boundary.Version)!;
         if (!plan.HasStops && plan.Spec.Strategy.Awaits != AwaitedEvent.VersionBoundary)
@@ -81,7 +81,7 @@ internal static class GovernanceRules
     private static void RefuseBeyondTheEnd(PlannedUpgrade plan, ulong boundary)
     {
         if (plan.Spec.Strategy is not HeightCoordinatedUpgrade { Others.Farthest: > 0 and var farthest }) return;
-        Place at = plan.Text.WrittenStrategy.Find(StrategyFormat.AlsoStop)!.At;
+        SourcePosition at = plan.Text.WrittenStrategy.Find(StrategyFormat.AlsoStop)!.At;
         plan.PlannedLength.Refuse(at, "stop height", boundary + farthest);
     }
 
@@ -89,7 +89,7 @@ internal static class GovernanceRules
     /// Rejects a version boundary whose height does not exceed the freeze period, as the contract would. If the upgrade
     /// has a <c>specified</c> key, the contract's rejection is simulated instead.
     /// </summary>
-    private static void RefuseFrozen(PlannedUpgrade plan, Place at, ulong height, ulong freeze)
+    private static void RefuseFrozen(PlannedUpgrade plan, SourcePosition at, ulong height, ulong freeze)
     {
         if (height > freeze || plan.Text.Specified.Count > 0) return;
         string longer = freeze < plan.PlannedLength.Last.Value ? "" : " and a longer 'duration'";
@@ -98,7 +98,7 @@ internal static class GovernanceRules
             + "add an earlier 'freeze-period' action, or add 'specified' to simulate the rejection");
     }
 
-    private static void RefuseDisorder(PlannedUpgrade plan, Place at, SortedList<ulong, SemanticVersion> standing)
+    private static void RefuseDisorder(PlannedUpgrade plan, SourcePosition at, SortedList<ulong, SemanticVersion> standing)
     {
         for (int i = 1; i < standing.Count; i++)
         {
@@ -119,7 +119,7 @@ internal static class GovernanceRules
         foreach (WrittenGovernance act in plan.Governance)
         {
             if (act.Call is not ContractCall.Emit { Event: ServiceEvent.Activation upgrade }) continue;
-            Place at = act.Written.At;
+            SourcePosition at = act.Written.At;
             bool isOfExecution = upgrade is ServiceEvent.ExecutionVersionUpgrade;
             if (isOfExecution && plan.Spec.Strategy.Awaits != AwaitedEvent.ExecutionVersion)
                 throw at.Error($"under '{plan.Text.WrittenStrategy.Name}' there is no separate execution version; "
@@ -137,7 +137,7 @@ internal static class GovernanceRules
         }
     }
 
-    private static void RefuseTooSoon(Place at, ulong view, ulong threshold)
+    private static void RefuseTooSoon(SourcePosition at, ulong view, ulong threshold)
     {
         if (view > threshold) return;
         throw at.Error(
@@ -145,7 +145,7 @@ internal static class GovernanceRules
             + "write a greater view, or add 'specified' to simulate the rejection");
     }
 
-    private static void RefuseJump(Place at, ulong version, ulong first, ulong newest)
+    private static void RefuseJump(SourcePosition at, ulong version, ulong first, ulong newest)
     {
         if (version > first && version <= newest + 1) return;
         string allowed = newest == first

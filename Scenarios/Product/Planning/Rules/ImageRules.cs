@@ -149,7 +149,7 @@ internal static class ImageRules
         {
             WrittenSpecified text = plan.Text.Specified[i];
             SpecifiedChange change = plan.Spec.Specified[i];
-            Place at = text.Image.At;
+            SourcePosition at = text.Image.At;
             if (plan.Scenario.Pipeline is null)
                 throw at.Error("without a pipeline nothing executes; add a 'pipeline', or remove 'specified'");
             // An entry of `specified` with a height must switch to another image. An entry with a version may keep the
@@ -172,7 +172,7 @@ internal static class ImageRules
         }
     }
 
-    private static void RefuseDisorder(Place at, string what, ulong number, ulong? before)
+    private static void RefuseDisorder(SourcePosition at, string what, ulong number, ulong? before)
     {
         if (before is null || number > before) return;
         throw at.Error(FormattableString.Invariant($"this {what} is not above that of the previous change, {before}; ")
@@ -180,7 +180,7 @@ internal static class ImageRules
     }
 
     /// <summary>Refuses a version of the protocol state that no block ever has.</summary>
-    private static void RefuseUnasked(PlannedUpgrade plan, Place at, ulong version)
+    private static void RefuseUnasked(PlannedUpgrade plan, SourcePosition at, ulong version)
     {
         SortedSet<ulong> versions = [];
         if (plan.Scenario.Protocol is { } protocol) versions.Add(protocol.Spec.Version);

@@ -33,7 +33,7 @@ internal static class MaxVersionRules
                 "under a maximum version, verification nodes stop at the boundary itself; remove "
                 + (hcu.VerifierFlag is null ? "'verification' from 'also-stop'" : "'verifiers' and 'stop-height'"));
 
-        Place At(Field key) => text.Find(key)?.At ?? text.At;
+        SourcePosition At(Field key) => text.Find(key)?.At ?? text.At;
     }
 
     /// <summary>Warns if the maximum version lets an image with new rules execute blocks below its boundary.</summary>

@@ -85,7 +85,7 @@ internal static class MemberRules
             if (set.Epoch.Leaders is not { } leaders) continue;
             if (scenario.In(set).Protocol is not null)
                 throw leaders.At.Error("with a protocol section leaders are selected by weight; remove 'leaders'");
-            Turns.Of(leaders, scenario.In(set).Nodes, seed: 0);
+            RoundRobinLeaders.Of(leaders, scenario.In(set).Nodes, seed: 0);
         }
     }
 
@@ -141,7 +141,7 @@ internal static class MemberRules
     {
         NodeFault[] atNodes = [.. run.Spec.NodeFaults.Where(fault => Lasts(fault.During, run))];
         LinkFault[] onLinks = [.. run.Spec.LinkFaults.Where(fault => Lasts(fault.During, run))];
-        Liar[] silent = [.. run.Spec.Liars.Where(liar => liar.WithholdsVotes)];
+        ByzantineBehaviour[] silent = [.. run.Spec.Liars.Where(liar => liar.WithholdsVotes)];
         IEnumerable<SimTime> begins = atNodes.Select(fault => fault.During.From)
             .Concat(onLinks.Select(fault => fault.During.From)).Concat(silent.Select(_ => SimTime.Zero))
             .Where(begin => begin < run.End).Distinct().Order();
@@ -153,7 +153,7 @@ internal static class MemberRules
             ulong total = members.Aggregate(0UL, (sum, member) => sum + member.Item2);
             NodeFault[] away = [.. atNodes.Where(fault => fault.During.From <= since)];
             LinkFault[] cuts = [.. onLinks.Where(fault => fault.During.From <= since)];
-            ulong reached = Voters(members, silent).Max(voters => Reach.Most(voters, away, cuts));
+            ulong reached = Voters(members, silent).Max(voters => ConnectedWeight.Most(voters, away, cuts));
             if (total == 0 || reached >= Quorum.ToCertify(total)) continue;
             return [new Note("no quorum for good",
                 $"from {PlannedLength.Format(since)} to the end of the run at most "
@@ -177,7 +177,7 @@ internal static class MemberRules
 
     /// <summary>The effective voting weights for each possible leader. A vote withholder votes only for its own block.
     /// </summary>
-    private static IEnumerable<(int Node, ulong Weight)[]> Voters((int Node, ulong Weight)[] members, Liar[] silent)
+    private static IEnumerable<(int Node, ulong Weight)[]> Voters((int Node, ulong Weight)[] members, ByzantineBehaviour[] silent)
     {
         bool IsSilent(int node) => silent.Any(liar => liar.Nodes.Contains(node));
         return members.Select(member => member.Node).Where(IsSilent).DefaultIfEmpty(-1).Select(leader =>

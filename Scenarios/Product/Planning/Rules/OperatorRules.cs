@@ -13,7 +13,7 @@ internal static class OperatorRules
     /// <summary>Rejects <c>operators</c> settings that apply to no node, migration, release or recovery.</summary>
     public static void Habits(PlannedUpgrade plan)
     {
-        foreach ((Role role, Place at) in plan.Text.WrittenOperator.Roles)
+        foreach ((Role role, SourcePosition at) in plan.Text.WrittenOperator.Roles)
         {
             if (!plan.Nodes.Any(node => node.Role == role))
                 throw at.Error($"there are no {NodesFormat.NameOf(role)} nodes here; remove this key, or add some");
@@ -156,7 +156,7 @@ internal static class OperatorRules
     /// <summary>Explains why an operator action cannot target these nodes; null if it can. Nodes selected by name must
     /// all be present; of other selections, one node suffices.</summary>
     public static string? Absence(
-        Scenario scenario, IReadOnlyList<NodeSpec> nodes, WrittenChoice of, OperatorAct act, IReadOnlyList<int> chosen)
+        Scenario scenario, IReadOnlyList<NodeSpec> nodes, WrittenSelector of, OperatorAct act, IReadOnlyList<int> chosen)
     {
         string? absent = null;
         foreach (int node in chosen)

@@ -36,6 +36,6 @@ internal static class PlanCaveats
         ?? run.Set.Name;
 
     private static IEnumerable<PlanCaveat> OfRules<T>(IReadOnlyList<T> sets, Func<T, string> name) =>
-        PlanRules.All.OfType<Noted<T>>().Where(rule => rule.Caveat is not null)
+        PlanRules.All.OfType<WarningRule<T>>().Where(rule => rule.Caveat is not null)
             .SelectMany(rule => Once(rule.Caveat!, sets, name, rule.Notes));
 }

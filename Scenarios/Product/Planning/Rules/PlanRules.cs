@@ -3,8 +3,8 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The registry of plan validation rules: errors (<see cref="Refused{T}"/>) and warnings
-/// (<see cref="Noted{T}"/>).</summary>
+/// <summary>The registry of plan validation rules: errors (<see cref="ErrorRule{T}"/>) and warnings
+/// (<see cref="WarningRule{T}"/>).</summary>
 /// <remarks>A setting is an error if it is contradictory or can never take effect, since the results would answer a
 /// different question than intended. Cases that the protocol itself handles, such as a boundary in the freeze period,
 /// can be simulated and get a warning, as do consistent settings that probably do not work as intended. Rules for the
@@ -16,111 +16,111 @@ internal static class PlanRules
     public static readonly IReadOnlyList<PlanRule> All =
     [
         // Rules for each parsed parameter set, then for the whole scenario.
-        new Refused<(WrittenScenario, ParameterSet)>(QuestionRules.Length),
-        new Refused<(WrittenScenario, ParameterSet)>(StudyRules.ViewTime),
-        new Refused<Scenario>(QuestionRules.Cases),
-        new Refused<Scenario>(QuestionRules.Chances),
-        new Refused<Scenario>(WaitRules.Compressed),
-        new Refused<Scenario>(LoadRules.Compressed),
-        new Refused<Scenario>(MemberRules.TooFewNodes),
-        new Refused<Scenario>(MemberRules.Leaders),
-        new Refused<Scenario>(SweepRules.Challenge),
-        new Noted<Scenario>(QuestionRules.OneSeed),
-        new Noted<Scenario>(QuestionRules.FewSeeds),
-        new Noted<Scenario>(SweepRules.FewSeeds),
-        new Noted<Scenario>(SweepRules.Uncrossed),
-        new Noted<Scenario>(QuestionRules.Cancelled),
+        new ErrorRule<(WrittenScenario, ParameterSet)>(QuestionRules.Length),
+        new ErrorRule<(WrittenScenario, ParameterSet)>(StudyRules.ViewTime),
+        new ErrorRule<Scenario>(QuestionRules.Cases),
+        new ErrorRule<Scenario>(QuestionRules.Chances),
+        new ErrorRule<Scenario>(WaitRules.Compressed),
+        new ErrorRule<Scenario>(LoadRules.Compressed),
+        new ErrorRule<Scenario>(MemberRules.TooFewNodes),
+        new ErrorRule<Scenario>(MemberRules.Leaders),
+        new ErrorRule<Scenario>(SweepRules.Challenge),
+        new WarningRule<Scenario>(QuestionRules.OneSeed),
+        new WarningRule<Scenario>(QuestionRules.FewSeeds),
+        new WarningRule<Scenario>(SweepRules.FewSeeds),
+        new WarningRule<Scenario>(SweepRules.Uncrossed),
+        new WarningRule<Scenario>(QuestionRules.Cancelled),
 
         // Rules for the nodes, protocol and upgrade that sets share, then for each set's parameters.
-        new Refused<SetsSharingNetwork>(ProtocolRules.Missing),
-        new Refused<SetsSharingNetwork>(ProtocolRules.ShortEpochs),
-        new Refused<SetsSharingNetwork>(ProtocolRules.AfterTheEnd),
-        new Refused<SetsSharingNetwork>(ImageRules.BesideBehaviours),
-        new Refused<(Scenario, ParameterSet)>(ParameterRules.NoStart),
+        new ErrorRule<SetsSharingNetwork>(ProtocolRules.Missing),
+        new ErrorRule<SetsSharingNetwork>(ProtocolRules.ShortEpochs),
+        new ErrorRule<SetsSharingNetwork>(ProtocolRules.AfterTheEnd),
+        new ErrorRule<SetsSharingNetwork>(ImageRules.BesideBehaviours),
+        new ErrorRule<(Scenario, ParameterSet)>(ParameterRules.NoStart),
 
         // Upgrade rules checked once without a seed, where selectors yield all candidates.
-        new Refused<UpgradeOfAnySeed>(ImageRules.Behaviours),
-        new Refused<UpgradeOfAnySeed>(StrategyRules.HeightInImage),
-        new Refused<UpgradeOfAnySeed>(StrategyRules.TimeInImage),
-        new Refused<UpgradeOfAnySeed>(ImageRules.Bugs),
-        new Refused<UpgradeOfAnySeed>(StrategyRules.Spork),
-        new Refused<UpgradeOfAnySeed>(StrategyRules.Awaited),
-        new Refused<UpgradeOfAnySeed>(MaxVersionRules.Enforced),
-        new Refused<UpgradeOfAnySeed>(GovernanceRules.Boundaries),
-        new Refused<UpgradeOfAnySeed>(ImageRules.First),
-        new Refused<UpgradeOfAnySeed>(GovernanceRules.Versions),
-        new Refused<UpgradeOfAnySeed>(ImageRules.Specified),
-        new Refused<UpgradeOfAnySeed>(RolloutRules.Releases),
-        new Refused<UpgradeOfAnySeed>(DrainRules.OneBoundary),
-        new Refused<UpgradeOfAnySeed>(DrainRules.Hazards),
-        new Refused<UpgradeOfAnySeed>(ProcedureRules.Room),
-        new Refused<UpgradeOfAnySeed>(OperatorRules.Habits),
-        new Refused<UpgradeOfAnySeed>(OperatorRules.Restores),
+        new ErrorRule<UpgradeOfAnySeed>(ImageRules.Behaviours),
+        new ErrorRule<UpgradeOfAnySeed>(StrategyRules.HeightInImage),
+        new ErrorRule<UpgradeOfAnySeed>(StrategyRules.TimeInImage),
+        new ErrorRule<UpgradeOfAnySeed>(ImageRules.Bugs),
+        new ErrorRule<UpgradeOfAnySeed>(StrategyRules.Spork),
+        new ErrorRule<UpgradeOfAnySeed>(StrategyRules.Awaited),
+        new ErrorRule<UpgradeOfAnySeed>(MaxVersionRules.Enforced),
+        new ErrorRule<UpgradeOfAnySeed>(GovernanceRules.Boundaries),
+        new ErrorRule<UpgradeOfAnySeed>(ImageRules.First),
+        new ErrorRule<UpgradeOfAnySeed>(GovernanceRules.Versions),
+        new ErrorRule<UpgradeOfAnySeed>(ImageRules.Specified),
+        new ErrorRule<UpgradeOfAnySeed>(RolloutRules.Releases),
+        new ErrorRule<UpgradeOfAnySeed>(DrainRules.OneBoundary),
+        new ErrorRule<UpgradeOfAnySeed>(DrainRules.Hazards),
+        new ErrorRule<UpgradeOfAnySeed>(ProcedureRules.Room),
+        new ErrorRule<UpgradeOfAnySeed>(OperatorRules.Habits),
+        new ErrorRule<UpgradeOfAnySeed>(OperatorRules.Restores),
 
         // Upgrade rules checked without a seed, and again for each seed if selectors are random.
-        new Refused<PlannedUpgrade>(RolloutRules.Rollouts),
-        new Refused<PlannedUpgrade>(RolloutRules.Waves),
-        new Refused<PlannedUpgrade>(RolloutRules.Overlaps),
-        new Refused<PlannedUpgrade>(OperatorRules.Acts),
-        new Refused<PlannedUpgrade>(OperatorRules.AbsentNodes),
-        new Refused<PlannedUpgrade>(RolloutRules.NothingNew),
-        new Refused<PlannedUpgrade>(OperatorRules.Recoveries),
+        new ErrorRule<PlannedUpgrade>(RolloutRules.Rollouts),
+        new ErrorRule<PlannedUpgrade>(RolloutRules.Waves),
+        new ErrorRule<PlannedUpgrade>(RolloutRules.Overlaps),
+        new ErrorRule<PlannedUpgrade>(OperatorRules.Acts),
+        new ErrorRule<PlannedUpgrade>(OperatorRules.AbsentNodes),
+        new ErrorRule<PlannedUpgrade>(RolloutRules.NothingNew),
+        new ErrorRule<PlannedUpgrade>(OperatorRules.Recoveries),
 
         // Fault, membership and placement rules, checked without a seed and then per seed.
-        new Refused<ResolvedScenario>(FaultRules.Crashes),
-        new Refused<ResolvedScenario>(MemberRules.ThinEpochs),
-        new Refused<ResolvedScenario>(NetworkRules.Unmeasured),
-        new Refused<ResolvedScenario>(LiveChangeRules.Values),
+        new ErrorRule<ResolvedScenario>(FaultRules.Crashes),
+        new ErrorRule<ResolvedScenario>(MemberRules.ThinEpochs),
+        new ErrorRule<ResolvedScenario>(NetworkRules.Unmeasured),
+        new ErrorRule<ResolvedScenario>(LiveChangeRules.Values),
 
         // Rules for all runs of a scenario; warnings see one run per set.
-        new Refused<PlannedRun[]>(QuestionRules.Metrics),
-        new Refused<PlannedRun[]>(ClusterRules.Unreached),
-        new Refused<RunsOfVariants>(QuestionRules.PrimaryMetrics),
-        new Noted<PlannedRun[]>(BoundRules.Ambiguous),
-        new Noted<PlannedRun[]>(BoundRules.CannotFail) { Caveat = "cannot-fail" },
-        new Noted<PlannedRun[]>(FaultRules.UnequalLengths) { Caveat = "unequal-lengths" },
-        new Noted<PlannedRun[]>(ImageRules.Unused),
+        new ErrorRule<PlannedRun[]>(QuestionRules.Metrics),
+        new ErrorRule<PlannedRun[]>(ClusterRules.Unreached),
+        new ErrorRule<RunsOfVariants>(QuestionRules.PrimaryMetrics),
+        new WarningRule<PlannedRun[]>(BoundRules.Ambiguous),
+        new WarningRule<PlannedRun[]>(BoundRules.CannotFail) { Caveat = "cannot-fail" },
+        new WarningRule<PlannedRun[]>(FaultRules.UnequalLengths) { Caveat = "unequal-lengths" },
+        new WarningRule<PlannedRun[]>(ImageRules.Unused),
 
         // Warnings checked on one run of each set.
-        new Noted<PlannedRun>(ParameterRules.Limits),
-        new Noted<PlannedRun>(ParameterRules.OfImages),
-        new Noted<PlannedRun>(MemberRules.NoQuorum),
-        new Noted<PlannedRun>(MemberRules.NoSeals),
-        new Noted<PlannedRun>(MemberRules.NoCollections),
-        new Noted<PlannedRun>(NetworkRules.Oversized),
-        new Noted<PlannedRun>(FaultRules.Late),
-        new Noted<PlannedRun>(ClusterRules.OtherEpoch) { Caveat = "cluster-of-another-epoch" },
-        new Noted<PlannedRun>(LiveChangeRules.Late),
-        new Noted<PlannedRun>(LiveChangeRules.Limits),
-        new Noted<PlannedRun>(LiveChangeRules.ThrottleInImage),
-        new Noted<PlannedRun>(LoadRules.Late) { Caveat = "step-after-the-end" },
-        new Noted<PlannedRun>(LoadRules.Receipts),
-        new Noted<PlannedRun>(UsualWarmup.EarlyEvents) { Caveat = "in-warm-up" },
-        new Noted<PlannedRun>(ProtocolRules.ShortPhases),
-        new Noted<PlannedRun>(ProtocolRules.Restarts),
-        new Noted<PlannedRun>(MemberRules.Ejections),
-        new Noted<PlannedRun>(MemberRules.NoApprovals),
-        new Noted<PlannedRun>(SwitchRules.Unread) { Caveat = "unread-switch" },
-        new Noted<PlannedRun>(SelectorRules.Repeated) { Caveat = "repeated-selector" },
-        new Noted<PlannedRun>(OperatorRules.LateReturn),
-        new Noted<PlannedRun>(RestoreRules.TooFewExecutors),
-        new Noted<PlannedRun>(OperatorRules.LateRecovery) { Caveat = "recovery-after-the-end" },
-        new Noted<PlannedRun>(WaitRules.Late) { Caveat = "late-operators" },
-        new Noted<PlannedRun>(StrategyRules.LateSpork) { Caveat = "spork-after-the-end" },
-        new Noted<PlannedRun>(ImageRules.NoWayBack),
-        new Noted<PlannedRun>(BehaviourRules.EarlyRollout),
-        new Noted<PlannedRun>(BehaviourRules.Untied),
-        new Noted<PlannedRun>(BehaviourRules.StopsLate),
-        new Noted<PlannedRun>(MaxVersionRules.TooWide),
-        new Noted<PlannedRun>(MaxVersionRules.NoBoundary),
-        new Noted<PlannedRun>(MaxVersionRules.NoDowngrade),
-        new Noted<PlannedRun>(ForkRules.Revised),
-        new Noted<PlannedRun>(ForkRules.SameVersion),
-        new Noted<PlannedRun>(TimingRules.TooLate),
-        new Noted<PlannedRun>(ActivationRules.Stranded),
-        new Noted<PlannedRun>(GovernanceRules.ConsensusStops),
-        new Noted<PlannedRun>(StrategyRules.TooFewTurns),
-        new Noted<PlannedRun>(StrategyRules.AheadOfFlowGo),
+        new WarningRule<PlannedRun>(ParameterRules.Limits),
+        new WarningRule<PlannedRun>(ParameterRules.OfImages),
+        new WarningRule<PlannedRun>(MemberRules.NoQuorum),
+        new WarningRule<PlannedRun>(MemberRules.NoSeals),
+        new WarningRule<PlannedRun>(MemberRules.NoCollections),
+        new WarningRule<PlannedRun>(NetworkRules.Oversized),
+        new WarningRule<PlannedRun>(FaultRules.Late),
+        new WarningRule<PlannedRun>(ClusterRules.OtherEpoch) { Caveat = "cluster-of-another-epoch" },
+        new WarningRule<PlannedRun>(LiveChangeRules.Late),
+        new WarningRule<PlannedRun>(LiveChangeRules.Limits),
+        new WarningRule<PlannedRun>(LiveChangeRules.ThrottleInImage),
+        new WarningRule<PlannedRun>(LoadRules.Late) { Caveat = "step-after-the-end" },
+        new WarningRule<PlannedRun>(LoadRules.Receipts),
+        new WarningRule<PlannedRun>(DefaultWarmup.EarlyEvents) { Caveat = "in-warm-up" },
+        new WarningRule<PlannedRun>(ProtocolRules.ShortPhases),
+        new WarningRule<PlannedRun>(ProtocolRules.Restarts),
+        new WarningRule<PlannedRun>(MemberRules.Ejections),
+        new WarningRule<PlannedRun>(MemberRules.NoApprovals),
+        new WarningRule<PlannedRun>(SwitchRules.Unread) { Caveat = "unread-switch" },
+        new WarningRule<PlannedRun>(SelectorRules.Repeated) { Caveat = "repeated-selector" },
+        new WarningRule<PlannedRun>(OperatorRules.LateReturn),
+        new WarningRule<PlannedRun>(RestoreRules.TooFewExecutors),
+        new WarningRule<PlannedRun>(OperatorRules.LateRecovery) { Caveat = "recovery-after-the-end" },
+        new WarningRule<PlannedRun>(WaitRules.Late) { Caveat = "late-operators" },
+        new WarningRule<PlannedRun>(StrategyRules.LateSpork) { Caveat = "spork-after-the-end" },
+        new WarningRule<PlannedRun>(ImageRules.NoWayBack),
+        new WarningRule<PlannedRun>(BehaviourRules.EarlyRollout),
+        new WarningRule<PlannedRun>(BehaviourRules.Untied),
+        new WarningRule<PlannedRun>(BehaviourRules.StopsLate),
+        new WarningRule<PlannedRun>(MaxVersionRules.TooWide),
+        new WarningRule<PlannedRun>(MaxVersionRules.NoBoundary),
+        new WarningRule<PlannedRun>(MaxVersionRules.NoDowngrade),
+        new WarningRule<PlannedRun>(ForkRules.Revised),
+        new WarningRule<PlannedRun>(ForkRules.SameVersion),
+        new WarningRule<PlannedRun>(TimingRules.TooLate),
+        new WarningRule<PlannedRun>(ActivationRules.Stranded),
+        new WarningRule<PlannedRun>(GovernanceRules.ConsensusStops),
+        new WarningRule<PlannedRun>(StrategyRules.TooFewTurns),
+        new WarningRule<PlannedRun>(StrategyRules.AheadOfFlowGo),
     ];
 
     /// <summary>Applies the error rules for this type of subject.</summary>
@@ -128,7 +128,7 @@ internal static class PlanRules
     public static void Refuse<T>(T planned)
     {
         IReadOnlyList<string> skipped = ScenarioOf(planned)?.Unchecked ?? [];
-        foreach (Refused<T> rule in All.OfType<Refused<T>>())
+        foreach (ErrorRule<T> rule in All.OfType<ErrorRule<T>>())
         {
             if (skipped.Contains(rule.Name)) continue;
             try
@@ -157,7 +157,7 @@ internal static class PlanRules
 
     /// <summary>Applies all warning rules for this type of subject.</summary>
     public static IEnumerable<Note> Notes<T>(T planned) =>
-        All.OfType<Noted<T>>().SelectMany(rule => rule.Notes(planned));
+        All.OfType<WarningRule<T>>().SelectMany(rule => rule.Notes(planned));
 }
 
 /// <summary>A plan validation rule.</summary>
@@ -166,12 +166,12 @@ internal abstract record PlanRule(string Name);
 
 /// <summary>A rule that throws a <see cref="ScenarioException"/> for an invalid plan.</summary>
 /// <typeparam name="T">The subject that it validates.</typeparam>
-internal sealed record Refused<T>(Action<T> Refuse, [CallerArgumentExpression(nameof(Refuse))] string Name = "")
+internal sealed record ErrorRule<T>(Action<T> Refuse, [CallerArgumentExpression(nameof(Refuse))] string Name = "")
     : PlanRule(Name);
 
 /// <summary>A rule that warns about probably unintended settings.</summary>
 /// <typeparam name="T">The subject that it validates.</typeparam>
-internal sealed record Noted<T>(
+internal sealed record WarningRule<T>(
     Func<T, IEnumerable<Note>> Notes, [CallerArgumentExpression(nameof(Notes))] string Name = "") : PlanRule(Name)
 {
     /// <summary>The <c>cause</c> under which results repeat the notes (<see cref="PlanCaveats"/>); null if they do not.

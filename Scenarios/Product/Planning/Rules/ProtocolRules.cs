@@ -153,7 +153,7 @@ internal static class ProtocolRules
 
         foreach (Rollout rollout in upgrade.Rollouts.Where(rollout => rollout is { Restarts: true, Procedure: null }))
         {
-            var plan = new RolloutPlan(rollout, upgrade, spec.Nodes, new Luck(spec.Seed));
+            var plan = new RolloutPlan(rollout, upgrade, spec.Nodes, new KeyedRandom(spec.Seed));
             SimTime begin = rollout.From;
             for (int wave = 0; wave < plan.Waves; wave++)
             {

@@ -33,7 +33,7 @@ internal static class QuestionRules
     /// <summary>The rows (<c>cases</c>) of a grid must name existing nodes.</summary>
     public static void Cases(Scenario scenario)
     {
-        foreach (WrittenChoice of in (scenario.Grid?.Text.Cases ?? []).Select(one => one.Of).OfType<WrittenChoice>())
+        foreach (WrittenSelector of in (scenario.Grid?.Text.Cases ?? []).Select(one => one.Of).OfType<WrittenSelector>())
             NodeSelection.NamesOf(of, scenario);
     }
 
@@ -105,7 +105,7 @@ internal static class QuestionRules
         // An assumption that removes a metric leaves its expectation unknown, and must not stop a sensitivity analysis.
         // Nor does a condition make the file invalid, unless the expectation names it.
         IEnumerable<Expectation> expectations = scenario.Origin.Alternatives.Any() ? []
-            : scenario.Expectations.Where(expected => expected.HasConditions || scenario.Condition is JudgedThere.Calm);
+            : scenario.Expectations.Where(expected => expected.HasConditions || scenario.Condition is VariantComparison.Calm);
         foreach (Expectation expected in expectations.Where(one => one.AsSetLimit.HoldsIn(scenario.Condition)))
         {
             RefuseUnpaired(expected, scenario);
@@ -142,7 +142,7 @@ internal static class QuestionRules
             throw than.At.Error("'than' needs paired runs, which this kind of study lacks; bound the metric itself");
     }
 
-    private static void RefuseUnmeasured(Place at, MetricDefinition metric, PlannedRun[] runs, string fix = OtherMetric)
+    private static void RefuseUnmeasured(SourcePosition at, MetricDefinition metric, PlannedRun[] runs, string fix = OtherMetric)
     {
         Requirement?[] lacking = [.. runs.Select(run => MetricCatalogue.Lacking(metric, run.Spec))];
         if (lacking.Length == 0 || lacking.Any(need => need is null)) return;

@@ -14,7 +14,7 @@ internal static class RolloutRules
         for (int i = 0; i < plan.Text.Releases.Count; i++)
         {
             WrittenRelease entry = plan.Text.Releases[i];
-            Place at = entry.Image.At;
+            SourcePosition at = entry.Image.At;
             if (i > 0 && entry.At < plan.Text.Releases[i - 1].At)
                 throw at.Error("this release is earlier than the one before; list them in order");
             if (i > 0 && plan.Spec.Releases[i].Image == plan.Spec.Releases[i - 1].Image)
@@ -81,7 +81,7 @@ internal static class RolloutRules
             {
                 IsByOperator = rollout.IsByOperator,
                 Waves = rollout.Waves,
-            }, plan.Spec, plan.Nodes, new Luck(0));
+            }, plan.Spec, plan.Nodes, new KeyedRandom(0));
         for (int wave = 0; wave < everybody.Waves; wave++)
         {
             string? problem = Problem(rollout.Waves[wave], rollout, plan.Nodes)

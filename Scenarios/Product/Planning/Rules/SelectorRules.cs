@@ -17,14 +17,14 @@ internal static class SelectorRules
                select NoteOn([.. same]);
     }
 
-    private static bool HasChoice(WrittenChoice choice, Scenario scenario)
+    private static bool HasChoice(WrittenSelector choice, Scenario scenario)
     {
         var resolved = ResolvedScenario.OfAnySeed(scenario);
         NodeSelection selection = new(resolved.Nodes, scenario.Network.Regions, null) { Groups = resolved.Groups };
         return !selection.Ranked(choice, "").IsFixed;
     }
 
-    private static Note NoteOn(WrittenChoice[] same)
+    private static Note NoteOn(WrittenSelector[] same)
     {
         string nodes = SelectorPhrase.Of(same[0]);
         return new Note($"repeated {nodes}", FormattableString.Invariant(

@@ -24,7 +24,7 @@ internal static class SweepRules
     public static void RefuseFor(string what, Scenario scenario)
     {
         if (AxisOf(scenario) is null) return;
-        Place at = scenario.Sets[^1].Swept is [var level, ..] ? level.Key.At : scenario.Sets[^1].At;
+        SourcePosition at = scenario.Sets[^1].Swept is [var level, ..] ? level.Key.At : scenario.Sets[^1].At;
         throw at.Error($"{what} needs one verdict, and a sweep of '{AxisOf(scenario)}' "
             + "has one for each level; write the levels as 'conditions', or draw the curve under another assumption "
             + $"with --scenario {scenario.NameInFile}@ASSUMPTION=ALTERNATIVE");
@@ -50,7 +50,7 @@ internal static class SweepRules
         long rivals = !isCurve ? scenario.Sets.Count
             : Cells(scenario).CountBy(SweepCurve.PlaceOf).Max(one => one.Value);
         long pairs = rivals * (rivals - 1) / 2 * scenario.Criteria.Deciding.Decides.Count;
-        int fewest = SequentialTest.Fewest(Family.EvidenceAmong(pairs));
+        int fewest = SequentialTest.Fewest(HypothesisFamily.EvidenceAmong(pairs));
         if (pairs == 0 || scenario.Seeds.Count >= fewest) yield break;
         // Other subjects of an upgrade study, such as its stalls, need no verdict.
         if (isCurve || scenario is { Arms: [] } or { Subject.Value: AnswerSubject.Risk })

@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Planning;
 internal static class WaitRules
 {
     /// <summary>The wait of an upgrade that compression divides without a floor; null for none.</summary>
-    public static (Place At, string Name, string Shorter)? ScaledWait(WrittenUpgrade? upgrade) => upgrade switch
+    public static (SourcePosition At, string Name, string Shorter)? ScaledWait(WrittenUpgrade? upgrade) => upgrade switch
     {
         { Late.At: var at } => (at, "the late operators' delay", "an 'over' of under an hour"),
         { WrittenOperator.Restarts: { Plan.Lasting: not null, At: var at } } =>
@@ -36,7 +36,7 @@ internal static class WaitRules
     public static void Compressed(Scenario scenario)
     {
         if (scenario is not { Compression.ShortensLateness: true, HasRunbook: true }) return;
-        (Place at, string wait, string shorter) = scenario.Sets
+        (SourcePosition at, string wait, string shorter) = scenario.Sets
             .Select(set => ScaledWait(set.Upgrade ?? scenario.Upgrade)).First(one => one is not null)!.Value;
         // The chances of conditions weigh the recoveries' downtimes.
         string alternative = scenario.Chances.All.Count > 0 ? "" : ", or remove 'recovery'";

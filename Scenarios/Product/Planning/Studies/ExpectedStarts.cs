@@ -126,8 +126,8 @@ internal sealed class ExpectedStarts
     /// <summary>The predicted node starts for a seed. The list is valid until the next call.</summary>
     public List<ExpectedStart> Under(ulong seed)
     {
-        Luck luck = new(seed);
-        Luck.Purpose pauses = luck.For(Pauses);
+        KeyedRandom luck = new(seed);
+        KeyedRandom.Purpose pauses = luck.For(Pauses);
         starts.Clear();
         foreach (Member member in members) starts.Add(member.Joins ? Join(member, luck) : Upgrade(member, luck));
         foreach ((CaseKind kind, EventScreen screen) in screens)
@@ -156,7 +156,7 @@ internal sealed class ExpectedStarts
         return starts;
     }
 
-    private ExpectedStart Join(Member member, Luck luck)
+    private ExpectedStart Join(Member member, KeyedRandom luck)
     {
         bool isEarly = earlyJoiners >= joiners.Length
             || NodeSelection.RankOf(luck.For(FirstJoiners), member.Key, joiners) < earlyJoiners;
@@ -170,10 +170,10 @@ internal sealed class ExpectedStarts
     /// Predicts a node's upgrade by a rollout. A node that no rollout reaches gets the new image after it stops at
     /// activation.
     /// </summary>
-    private ExpectedStart Upgrade(Member member, Luck luck)
+    private ExpectedStart Upgrade(Member member, KeyedRandom luck)
     {
         (SimTime installed, SimTime? upgraded) = (SimTime.Never, null);
-        foreach ((Rollout rollout, Predicate<Luck> omits) in member.Rollouts)
+        foreach ((Rollout rollout, Predicate<KeyedRandom> omits) in member.Rollouts)
         {
             if (rollout.NeverPerMillion > 0 && omits(luck)) continue;
             if (rollout.Restarts) upgraded = rollout.From + (Activation - rollout.From).Times(1, 2);
@@ -187,8 +187,8 @@ internal sealed class ExpectedStarts
 
     private int PeriodOf(SimTime time) => (int)Ordering.PeriodOf(time, announcement, Activation);
 
-    private SimDuration Pause(Quantiles time, int node, Luck.Purpose pauses) =>
+    private SimDuration Pause(Quantiles time, int node, KeyedRandom.Purpose pauses) =>
         new(time.Value(isForEstimate ? pauses.Draw((ulong)node) : ulong.MaxValue / 2));
 
-    private sealed record Member(int Node, ulong Key, bool Joins, (Rollout Rollout, Predicate<Luck> Omits)[] Rollouts);
+    private sealed record Member(int Node, ulong Key, bool Joins, (Rollout Rollout, Predicate<KeyedRandom> Omits)[] Rollouts);
 }

@@ -29,7 +29,7 @@ internal sealed class RoleWaves
         (Role, Count) = (role, nodes.Length);
         Canaries = rollout.Canary?.Among(Count) ?? 0;
         int[] until = [.. rollout.Due.Select(due =>
-            new Wave.Share(due, default).Until(new Standing(role, 0, Count, due)))];
+            new Wave.Share(due, default).Until(new WaveProgress(role, 0, Count, due)))];
         int Before(int wave) => wave == 0 ? 0 : until[wave - 1];
         Sizes = [.. until.Select((last, wave) => int.Max(0, last - int.Max(Canaries, Before(wave))))];
         Used = [.. Enumerable.Range(0, until.Length).Where(wave => Sizes[wave] > 0)];

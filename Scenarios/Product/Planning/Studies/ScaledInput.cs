@@ -20,7 +20,7 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
 
     /// <summary>A lower and a higher variant, as far as every set allows, named like <c>x0.33</c>.</summary>
     /// <param name="common">The variants with one value for all sets, for an input that is 0 in all.</param>
-    public IEnumerable<OtherWorld> Variants(IEnumerable<OtherWorld> common)
+    public IEnumerable<ModelVariant> Variants(IEnumerable<ModelVariant> common)
     {
         (string Set, (double Least, double Most) Of)[] limits =
             [.. sets.Where(set => SizeIn(set.Study) > 0).Select(set => (set.Set.Name, LimitsIn(set)))];
@@ -30,7 +30,7 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
     }
 
     /// <summary>A share of 100% stays. Any other value at its limit rules the variant out, which is reported.</summary>
-    private IEnumerable<OtherWorld> Variant((string Set, double Factor)[] limits)
+    private IEnumerable<ModelVariant> Variant((string Set, double Factor)[] limits)
     {
         var isStuck = limits.ToLookup(one => NameOf(one.Factor) is "x1");
         if (!isStuck[false].Any()) yield break;
@@ -46,7 +46,7 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
     private string NameOf(double factor) =>
         FormattableString.Invariant($"x{(range.Kind is RangeKind.Rate ? 1 / factor : factor):0.##}");
 
-    private OtherWorld InAll(OtherWorld level) => StudyInputs.Variant($"all-{level.Name.Text}", Yaml.Mapping()) with
+    private ModelVariant InAll(ModelVariant level) => StudyInputs.Variant($"all-{level.Name.Text}", Yaml.Mapping()) with
     {
         Rewrite = text => text.Sets.Where(set => input.WrittenIn(set.Sections) is not null)
             .Aggregate(StudyInputs.Applied(text, level), (all, set) => StudyInputs.Applied(all, level, set)),

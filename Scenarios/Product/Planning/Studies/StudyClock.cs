@@ -37,7 +37,7 @@ internal sealed class StudyClock
     private readonly SimDuration leastDowntime, leastSwapDelay;
 
     private readonly IReadOnlyList<StudyVariant> variants;
-    private readonly (int Factor, Place At)? written;
+    private readonly (int Factor, SourcePosition At)? written;
     private readonly CompressionLimit limit;
 
     /// <summary>The edits that the study needs before a time offline or a lateness can be compressed.</summary>
@@ -57,7 +57,7 @@ internal sealed class StudyClock
         editsToCompress = WaitRules.EditsToCompress(text, variants);
         rollout = variants.Max(one => one.Waves.Length);
         HasRealDurations = rollout >= ShortestReal;
-        string? timed = Troubles.FirstIn(text) is { } trouble ? trouble
+        string? timed = InjectedFaults.FirstIn(text) is { } trouble ? trouble
             : text.Sets.Any(set => set.LiveChangesIn(text).Count > 0)
                 || text.Conditions.Any(one => one.LiveChanges.Count > 0) ? SetConfigFormat.Name
             : variants.Any(one => one.Network.PipelineSpec.Workload.Steps.Count > 0) ? "steps" : null;
@@ -189,11 +189,11 @@ internal sealed class StudyClock
         return new RealClock(
             compression.Factor, Ratio("downtime", simulated?.Downtime), Ratio("swap-delay", simulated?.SwapDelay));
 
-        Bounded Ratio(string key, Quantiles? delay)
+        CensoredValue Ratio(string key, Quantiles? delay)
         {
             SimDuration floor = InputList.Called(key)!.Field.CompressedDownTo!.Value;
             if (!compression.ShortensDowntimes || (delay is not null && Median(delay) < floor)) return 1;
-            return delay is not null && Median(delay) > floor ? compression.Factor : new Bounded(1, Bound.AtLeast);
+            return delay is not null && Median(delay) > floor ? compression.Factor : new CensoredValue(1, CensoringKind.AtLeast);
         }
     }
 

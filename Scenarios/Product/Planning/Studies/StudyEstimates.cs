@@ -60,7 +60,7 @@ internal sealed class StudyEstimates
     /// </summary>
     private InputEffect[] EffectsOn(ScheduleEstimate estimate, StudySource source)
     {
-        (int arm, Closure files) = (ArmOf(estimate.Set), Closure.Unpack(source.Files));
+        (int arm, SourceFiles files) = (ArmOf(estimate.Set), SourceFiles.Unpack(source.Files));
         // Expectations and limits may name grid cells, which no longer exist once a set has overrides.
         WrittenScenario text = source.Text with { Expectations = [], Limits = [] };
         return
@@ -72,7 +72,7 @@ internal sealed class StudyEstimates
                 .Where(effect => effect.Levels.Count > 0).OrderByDescending(effect => effect.Span(estimate.Share)),
         ];
 
-        InputLevel? LevelOf(Assumption input, OtherWorld other)
+        InputLevel? LevelOf(Assumption input, ModelVariant other)
         {
             if (other is { IsInput: false, Study: null }) return null;
             try
@@ -80,7 +80,7 @@ internal sealed class StudyEstimates
                 ScenarioResolver resolver = new(files, scenario.Format);
                 Scenario varied = other.IsInput
                     ? resolver.Resolve(StudyInputs.Applied(text, other, source.Sets[arm]), variantName: null)
-                    : resolver.Resolve(text, OtherWorlds.NameOf((input.Name.Text, other.Name.Text)));
+                    : resolver.Resolve(text, ScenarioVariants.NameOf((input.Name.Text, other.Name.Text)));
                 if (varied.World is not null && varied.Cancelled.Any(one => ArmOf(one.Set) == arm)) return null;
                 return ScheduleEstimator.Of(varied, arm, estimate.Schedules) is { Share: var share }
                     ? new InputLevel(other.Name.Text, other.Phrase, share)

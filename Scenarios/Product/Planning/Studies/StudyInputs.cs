@@ -30,19 +30,19 @@ internal sealed class StudyInputs
     /// <param name="files">The files that the scenario references.</param>
     /// <param name="set">The set whose values are varied; null for the scenario's values.</param>
     public static IReadOnlyList<Assumption> Of(
-        WrittenScenario text, Profile profile, Closure files, WrittenSet? set = null)
+        WrittenScenario text, Profile profile, SourceFiles files, WrittenSet? set = null)
     {
         if (text.Study is null) return [];
         List<StudyVariant> sets = StudyVariant.AllOf(text, profile, files, [])[..text.Sets.Count];
         StudyVariant variant = sets.First(one => set is null || ReferenceEquals(one.Set, set));
         return [.. new StudyInputs(text, set is null ? text.Study : variant.Study, variant).All(set is null ? sets : [])
-            .ExceptBy(new OtherWorlds(text, profile).Assumed.Select(one => one.Name.Text), one => one.Name.Text)];
+            .ExceptBy(new ScenarioVariants(text, profile).Assumed.Select(one => one.Name.Text), one => one.Name.Text)];
     }
 
     /// <summary>Returns the scenario with one input changed.</summary>
     /// <param name="input">The variant with the new value.</param>
     /// <param name="set">The set to change; null for all sets that do not override the input.</param>
-    public static WrittenScenario Applied(WrittenScenario text, OtherWorld input, WrittenSet? set = null)
+    public static WrittenScenario Applied(WrittenScenario text, ModelVariant input, WrittenSet? set = null)
     {
         if (input.Rewrite is { } rewrite) return rewrite(text);
         if (set is not null && input.Study is not null)
@@ -58,7 +58,7 @@ internal sealed class StudyInputs
     }
 
     /// <summary>The variant that overrides these keys of a scenario.</summary>
-    public static OtherWorld Variant(string name, YamlMapping keys, string phrase = "") =>
+    public static ModelVariant Variant(string name, YamlMapping keys, string phrase = "") =>
         new(Word(name), keys.With(StudyFormat.Key.Key, null), [], [])
         { Study = keys.Find(StudyFormat.Key.Key), IsInput = true, Phrase = phrase };
 
@@ -75,7 +75,7 @@ internal sealed class StudyInputs
             IEnumerable<Level>? levels = Levels(input, range.Kind, range.Factor);
             Assumption common = Varied(range.Name, range.Called, input.Path, levels ?? []);
             ScaledInput each = new(input, sets);
-            OtherWorld[]? scaled = each.IsNeeded(study) ? [.. each.Variants(common.Instead)] : null;
+            ModelVariant[]? scaled = each.IsNeeded(study) ? [.. each.Variants(common.Instead)] : null;
             if (levels is null && scaled is null or []) continue;
             yield return common with
             {
@@ -182,7 +182,7 @@ internal sealed class StudyInputs
     /// <summary>A third fewer and a third more execution nodes; no variants for an explicit node list.</summary>
     private IEnumerable<Level> ExecutionNodes()
     {
-        string key = WorldFormat.Nodes.Key;
+        string key = ModelFormat.Nodes.Key;
         if ((text.World.Find(key) ?? variant.Network.Profile.World.Find(key)) is not YamlMapping) return [];
         int all = variant.Network.Nodes.Count(node => node.Role == Role.Execution), step = int.Max(1, all / 3);
         return ((int[])[all - step, all + step])
@@ -219,7 +219,7 @@ internal sealed class StudyInputs
     };
 
     /// <summary>An alternative value of a study input.</summary>
-    /// <param name="Phrase">See <see cref="OtherWorld.Phrase"/>.</param>
+    /// <param name="Phrase">See <see cref="ModelVariant.Phrase"/>.</param>
     /// <param name="Value">The key's value.</param>
     private sealed record Level(string Name, string Phrase, object Value);
 }

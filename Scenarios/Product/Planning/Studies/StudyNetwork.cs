@@ -31,10 +31,10 @@ internal sealed class StudyNetwork
         WrittenScenario text, WrittenSet set, WrittenStudy study, Profile profile, IReadOnlyList<NodeSpec> nodes)
     {
         (this.text, this.profile, Nodes) = (text, profile, nodes);
-        TargetView = Read(EpochFormat.Section, WorldFormat.Epoch, text, profile).TargetView;
+        TargetView = Read(EpochFormat.Section, ModelFormat.Epoch, text, profile).TargetView;
 
         DkgPhase = TargetView.Times(
-            (profile.World.Find(WorldFormat.Protocol.Key) as YamlMapping)?.Find("dkg-phase-views") is { } views
+            (profile.World.Find(ModelFormat.Protocol.Key) as YamlMapping)?.Find("dkg-phase-views") is { } views
                 ? Scalars.Whole(1, long.MaxValue).Read(views)
                 : 0);
 
@@ -134,13 +134,13 @@ internal sealed class StudyNetwork
     /// <summary>Notes on settings that had to be adjusted to fit the network.</summary>
     public IReadOnlyList<Note> Notes => notes;
 
-    private YamlNode? PipelineOfProfile => profile.World.Find(WorldFormat.Pipeline.Key);
+    private YamlNode? PipelineOfProfile => profile.World.Find(ModelFormat.Pipeline.Key);
 
     /// <summary>The nodes of a scenario, which all its sets share.</summary>
-    public static IReadOnlyList<NodeSpec> NodesOf(WrittenScenario text, Profile profile, Closure files)
+    public static IReadOnlyList<NodeSpec> NodesOf(WrittenScenario text, Profile profile, SourceFiles files)
     {
-        WrittenNetwork network = Read(NetworkFormat.Section, WorldFormat.Network, text, profile);
-        WrittenNodes who = Read(NodesFormat.Shape, WorldFormat.Nodes, text, profile);
+        WrittenNetwork network = Read(NetworkFormat.Section, ModelFormat.Network, text, profile);
+        WrittenNodes who = Read(NodesFormat.Shape, ModelFormat.Nodes, text, profile);
         return Population.Of(who, who.List is { } path ? NodeList.Include(files, path, text) : null,
             network, Population.MatrixOf(network, files), files);
     }
@@ -154,7 +154,7 @@ internal sealed class StudyNetwork
     public int CountOf(Role role) => Nodes.Count(node => node.Role == role);
 
     /// <summary>How many nodes of a role the profile has; null if it gives no counts.</summary>
-    public int? CountInProfile(Role role) => profile.World.Find(WorldFormat.Nodes.Key) is { } nodes
+    public int? CountInProfile(Role role) => profile.World.Find(ModelFormat.Nodes.Key) is { } nodes
         && NodesFormat.Shape.Read(nodes) is { List: null, Counts: var counts }
             ? counts.Where(one => one.Role == role).Sum(one => one.Count)
             : null;
@@ -164,7 +164,7 @@ internal sealed class StudyNetwork
         (time.Value(ulong.MaxValue / 100 * 99) + SimDuration.NanosecondsPerMillisecond - 1)
         / SimDuration.NanosecondsPerMillisecond);
 
-    private static T Read<T>(Shape<T> shape, Field field, WrittenScenario text, Profile profile) =>
+    private static T Read<T>(YamlShape<T> shape, Field field, WrittenScenario text, Profile profile) =>
         Layers.Read(shape, text.At, profile.World.Find(field.Key), text.World.Find(field.Key));
 
     /// <summary>Picks a role's first members by name to upgrade early, and its last to stay outdated.</summary>
@@ -188,14 +188,14 @@ internal sealed class StudyNetwork
         return ([.. early], [.. outdated]);
     }
 
-    private static bool ChangesCosts(OtherWorld condition) =>
-        condition.World.Find(WorldFormat.Processing.Key) is not null
-        || condition.World.Find(WorldFormat.Pipeline.Key) is not null
-        || new ListEdits(null, [condition]).Change(WorldFormat.Pipeline);
+    private static bool ChangesCosts(ModelVariant condition) =>
+        condition.World.Find(ModelFormat.Processing.Key) is not null
+        || condition.World.Find(ModelFormat.Pipeline.Key) is not null
+        || new ListEdits(null, [condition]).Change(ModelFormat.Pipeline);
 
-    private WrittenPipeline PipelineOf(WrittenSet set, OtherWorld? condition)
+    private WrittenPipeline PipelineOf(WrittenSet set, ModelVariant? condition)
     {
-        string key = WorldFormat.Pipeline.Key;
+        string key = ModelFormat.Pipeline.Key;
         YamlNode lower = Layers.Merged(
             PipelineFormat.Section, text.At, profile.World.Find(key), Pipeline, condition?.World.Find(key));
         YamlMapping lists =
@@ -204,9 +204,9 @@ internal sealed class StudyNetwork
     }
 
     /// <summary>The execution nodes' settings under a condition, with the processing times of either image.</summary>
-    private (PipelineSpec Spec, ProcessingSpec)[] CostsIn(OtherWorld? condition, WrittenSet set, WrittenStudy study)
+    private (PipelineSpec Spec, ProcessingSpec)[] CostsIn(ModelVariant? condition, WrittenSet set, WrittenStudy study)
     {
-        string costs = WorldFormat.Processing.Key;
+        string costs = ModelFormat.Processing.Key;
         ProcessingSpec processing = Layers.Read(ProcessingFormat.Section, text.At,
             [
                 profile.World.Find(costs), .. profile.Calibrations.Select(one => one.Layer), text.World.Find(costs),
@@ -236,14 +236,14 @@ internal sealed class StudyNetwork
     private YamlNode PipelineWith(WrittenStudy study, long clusters)
     {
         bool keepsClusters = ClustersInProfile is not null
-            && (text.World.Find(WorldFormat.Nodes.Key) is null
+            && (text.World.Find(ModelFormat.Nodes.Key) is null
                 || CountOf(Role.Collection) >= CountInProfile(Role.Collection));
         bool hasLoad = KeyPath.Values(profile.World, "pipeline.workload.rate").Any();
         YamlNode? own = Yaml.At(study.At, Yaml.Mapping(("clusters", keepsClusters ? ClustersInProfile : clusters),
             ("workload", hasLoad ? null : Yaml.Mapping(("rate", AssumedRate)))));
         YamlNode?[] lower = StudyMigration.Pipeline(
             study.At, clusters, ProfileName.IsPath(text.Profile.Text) ? PipelineOfProfile : null) ?? [own];
-        return Layers.Merged(PipelineFormat.Section, text.At, [.. lower, text.World.Find(WorldFormat.Pipeline.Key)]);
+        return Layers.Merged(PipelineFormat.Section, text.At, [.. lower, text.World.Find(ModelFormat.Pipeline.Key)]);
     }
 
     /// <summary>Picks a role's lowest-weight nodes as joiners; ties go to the last by name.</summary>
@@ -254,7 +254,7 @@ internal sealed class StudyNetwork
             .Select(need => (need.Least, need.Why)).Single();
         string name = NodesFormat.NameOf(role);
         if (staked.Length < least)
-            throw (text.World.Find(WorldFormat.Nodes.Key) ?? text.Profile).At.Error(
+            throw (text.World.Find(ModelFormat.Nodes.Key) ?? text.Profile).At.Error(
                 $"an upgrade study needs at least {Words.Count(least, $"{name} node")}, as {why}; "
                 + FormattableString.Invariant($"'nodes' has {staked.Length}"));
         if (joiners is null) return [];

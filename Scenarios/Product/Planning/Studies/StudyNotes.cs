@@ -9,7 +9,7 @@ namespace FlowSim.Scenarios.Planning;
 internal static class StudyNotes
 {
     /// <summary>The notes on a study, deduplicated across its variants.</summary>
-    public static IEnumerable<string> Of(IReadOnlyList<RealStudy> variants) =>
+    public static IEnumerable<string> Of(IReadOnlyList<UncompressedStudy> variants) =>
     [
         .. variants[0].Clock.Notes, .. Once(variants, one => [.. one.Network.Notes, .. one.Waves.Notes]),
         .. variants[0].Period.Notes,
@@ -18,9 +18,9 @@ internal static class StudyNotes
     ];
 
     /// <summary>The notes that change what the study's answer means.</summary>
-    public static PlanCaveat[] Caveats(IReadOnlyList<RealStudy> variants)
+    public static PlanCaveat[] Caveats(IReadOnlyList<UncompressedStudy> variants)
     {
-        IEnumerable<PlanCaveat> Of(string cause, Func<RealStudy, IEnumerable<Note>> notes) =>
+        IEnumerable<PlanCaveat> Of(string cause, Func<UncompressedStudy, IEnumerable<Note>> notes) =>
             PlanCaveats.Once(cause, variants, one => one.Variant.Set.Name, notes);
         return
         [
@@ -49,7 +49,7 @@ internal static class StudyNotes
             (study.DivergenceWindow!.From, study.DivergenceWindow.Until, study.Compression?.Factor);
     }
 
-    private static IEnumerable<string> Once(IReadOnlyList<RealStudy> all, Func<RealStudy, IEnumerable<Note>> notes) =>
+    private static IEnumerable<string> Once(IReadOnlyList<UncompressedStudy> all, Func<UncompressedStudy, IEnumerable<Note>> notes) =>
         PlanNotes.Once(all, one => one.Variant.Set.Name, notes);
 
     /// <summary>Warns about safeguards that change the runs, but cannot protect them in any set.</summary>
@@ -72,7 +72,7 @@ internal static class StudyNotes
                 + "acts as 'gate: true'";
     }
 
-    private static IEnumerable<Note> NeverReady(RealStudy real)
+    private static IEnumerable<Note> NeverReady(UncompressedStudy real)
     {
         bool hasOldJoiners = real.Study.Joiners?.OnOldImage > 0
             && real.Network.Joiners.Any(node => node.Role == Role.Consensus);
@@ -83,7 +83,7 @@ internal static class StudyNotes
     }
 
     /// <summary>Warns if a bug affects so few chunks that many runs do not test it.</summary>
-    private static IEnumerable<Note> FewAffectedChunks(RealStudy real)
+    private static IEnumerable<Note> FewAffectedChunks(UncompressedStudy real)
     {
         if (real.Study.Change.Bug is not { ChunksAffected: > 0 and var share }) yield break;
         // Warn below this expected number of affected chunks. It is lower for rollouts of an hour or more, where a

@@ -108,7 +108,7 @@ internal static class StudyOutages
 
     /// <summary>Warns of outages that are not meant, stall the network, seldom span the activation, or are rounded.
     /// </summary>
-    public static IEnumerable<Note> Notes(RealStudy real)
+    public static IEnumerable<Note> Notes(UncompressedStudy real)
     {
         if (real.Study.Restarts is { IsImplied: true, Every: { } usual } implied)
             yield return new Note("implied restarts", $"without 'every', 'restarts' restarts {Whom(implied)} every "
@@ -159,7 +159,7 @@ internal static class StudyOutages
         if (variant.Study.Restarts?.Of is not ({ } choice, _)) return all;
         if (choice.Role is { } other && other != role) return 0;
         int matching = choice.Names is not { } names ? all : variant.Network.Nodes.Count(node =>
-            node.Role == role && names.Any(name => Reading.Nearest.IsSame(name.Text, node.Name)));
+            node.Role == role && names.Any(name => Reading.Suggestions.IsSame(name.Text, node.Name)));
         long? ofShare = choice.SharePerMillion * (choice.Role is null ? variant.Network.Nodes.Count : matching)
             / StudyFormat.Everything;
         return (int)long.Min(matching, choice.Count ?? ofShare ?? matching);

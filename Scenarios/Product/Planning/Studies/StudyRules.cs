@@ -20,10 +20,10 @@ internal static class StudyRules
         if (read.Text.Expanded is not { Scenario: var written }) return;
         const string Why = "'upgrade-study' places epochs and activation by the target view time";
         CruiseControlConfig cruise = read.Set.Parameters.CruiseControl;
-        Place epoch = written.Find(WorldFormat.Epoch.Key)!.At;
-        Place at = read.Text.Sets.Count > 1 && read.Text.Sets.Any(set => set.Parameters.Entries.Count > 0)
+        SourcePosition epoch = written.Find(ModelFormat.Epoch.Key)!.At;
+        SourcePosition at = read.Text.Sets.Count > 1 && read.Text.Sets.Any(set => set.Parameters.Entries.Count > 0)
             ? read.Set.At
-            : (written.Find(WorldFormat.Parameters.Key) ?? written.Find("sets"))?.At ?? epoch;
+            : (written.Find(ModelFormat.Parameters.Key) ?? written.Find("sets"))?.At ?? epoch;
         if (!cruise.Enabled)
             throw at.Error($"{Why}, which only cruise control maintains; write 'cruise-ctl-enabled: true'");
         SimDuration target = read.Set.Epoch.TargetView;

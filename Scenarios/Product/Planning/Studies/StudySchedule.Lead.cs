@@ -90,7 +90,7 @@ internal sealed partial class StudySchedule
 
     /// <summary>The value of <c>joiners.before</c>; null without one.</summary>
     /// <exception cref="ScenarioException">The sets differ in it, or a phase decides when nodes join.</exception>
-    private (SimDuration Time, Place At)? WrittenJoinLead()
+    private (SimDuration Time, SourcePosition At)? WrittenJoinLead()
     {
         WrittenStudy[] joined = [.. variants.Where(one => one.Network.Joiners.Count > 0).Select(one => one.Real.Study)];
         if (joined.Select(one => one.Joiners!.Before).LastOrDefault(one => one is not null) is not { } before)

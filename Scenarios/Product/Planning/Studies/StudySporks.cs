@@ -29,7 +29,7 @@ internal static class StudySporks
     }
 
     /// <summary>Rejects a spork in a study of orderings.</summary>
-    public static void RefuseOrderings(WrittenStudy study, Place at)
+    public static void RefuseOrderings(WrittenStudy study, SourcePosition at)
     {
         if (study.HasSpork)
             throw at.Error("an ordering is one node's start before or after the activation, but a spork starts all "
@@ -46,7 +46,7 @@ internal static class StudySporks
         plan.Rollouts.Select(staging => Yaml.Mapping(("act", ActFormat.Stage), ("of", staging.Of),
             ("at", StudyText.Of(staging.From)), ("image", staging.Image))));
 
-    public static IEnumerable<Premise> Premises(PerSet<StudyVariant> all)
+    public static IEnumerable<AssumptionRow> Premises(PerSet<StudyVariant> all)
     {
         if (all.Time(one => one.Study.HasSpork ? one.Study.SporkPreparation : null) is not { } time) yield break;
         yield return $"All nodes stop at the activation, and the new root snapshot is ready after {time}."
@@ -56,7 +56,7 @@ internal static class StudySporks
     }
 
     /// <summary>What a reader needs beyond the <see cref="Premises"/>.</summary>
-    public static IEnumerable<string> Details(RealStudy real)
+    public static IEnumerable<string> Details(UncompressedStudy real)
     {
         WrittenStudy[] sporked = [.. real.All.Where(one => one.HasSpork)];
         if (sporked.Length == 0) yield break;

@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Planning;
 internal static class WaveText
 {
     /// <summary>The sentences on the waves and their times.</summary>
-    public static IEnumerable<string> Waves(RealStudy real)
+    public static IEnumerable<string> Waves(UncompressedStudy real)
     {
         (StudyRollout rollout, StudyWaves waves) = (real.Study.Rollout, real.Waves);
         SimDuration end = real.WavesFrom + real.WavesLength;
@@ -24,7 +24,7 @@ internal static class WaveText
             yield return sentence;
     }
 
-    private static IEnumerable<string> InSlots(RealStudy real)
+    private static IEnumerable<string> InSlots(UncompressedStudy real)
     {
         (StudyRollout rollout, StudyWaves waves) = (real.Study.Rollout, real.Waves);
         if (rollout.Soak > SimDuration.Zero)
@@ -44,7 +44,7 @@ internal static class WaveText
 
     /// <summary>The pause between each role's canaries and its next wave with a node; null if it is the written one,
     /// which the premises state.</summary>
-    private static string? CanaryPauses(RealStudy real)
+    private static string? CanaryPauses(UncompressedStudy real)
     {
         StudyWaves waves = real.Waves;
         IGrouping<SimDuration, string>[] pauses =
@@ -61,7 +61,7 @@ internal static class WaveText
             + " (empty waves add to 'soak')";
     }
 
-    private static IEnumerable<string> OneByOne(RealStudy real, OneByOneWaves execution)
+    private static IEnumerable<string> OneByOne(UncompressedStudy real, OneByOneWaves execution)
     {
         (StudyRollout rollout, StudyWaves waves) = (real.Study.Rollout, real.Waves);
         StudyWaves simulated = real.Variant.Waves;

@@ -19,7 +19,7 @@ internal sealed class ActivationConflicts
 {
     private const string SealingHalts = "and sealing halts unless two others remain";
 
-    private readonly BriefOrder order;
+    private readonly RunbookRequest order;
     private readonly FleetSchedule plan;
     private readonly SnapshotVersions snapshot;
 
@@ -29,7 +29,7 @@ internal sealed class ActivationConflicts
     /// <summary>The latest beacon once governance has done its part of the plan.</summary>
     private readonly ServiceEvent.VersionBeacon beacon;
 
-    private ActivationConflicts(BriefOrder order, SnapshotVersions snapshot)
+    private ActivationConflicts(RunbookRequest order, SnapshotVersions snapshot)
     {
         (this.order, plan, this.snapshot) = (order, order.Plan, snapshot);
         if (plan.Boundary is { } version && snapshot.Height is { } head)
@@ -40,7 +40,7 @@ internal sealed class ActivationConflicts
     private IEnumerable<NodeSpec> Executors => order.Inventory.Of(Role.Execution);
 
     /// <summary>All conflicts, those that block the plan first; none without a snapshot.</summary>
-    public static IReadOnlyList<ActivationConflict> Of(BriefOrder order) => order.Versions is { } snapshot
+    public static IReadOnlyList<ActivationConflict> Of(RunbookRequest order) => order.Versions is { } snapshot
         ? [.. new ActivationConflicts(order, snapshot).All().OrderByDescending(conflict => conflict.Blocks)]
         : [];
 

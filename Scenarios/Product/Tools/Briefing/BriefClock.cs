@@ -38,7 +38,7 @@ internal sealed record BriefClock(int Factor)
     }
 
     /// <summary>Gives a scenario its median downtime, and declares the compression.</summary>
-    public Rehearsal WithDowntime(Rehearsal rehearsal, SimDuration real)
+    public RunbookScenario WithDowntime(RunbookScenario rehearsal, SimDuration real)
     {
         if (Factor == 1 && real == RestartTimes.UsualDowntime) return rehearsal;
         YamlMapping operators = Yaml.Mapping(("downtime", RestartTimes.Distribution(Downtime(real))));

@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Briefing;
 /// <summary>Builds the operators' runbook: the verdict, and then checklists.</summary>
 /// <param name="order">The upgrade.</param>
 /// <param name="outcomes">The simulated scenarios' outcomes, the plan's first; empty until they finish.</param>
-internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcomes)
+internal sealed class BriefSheet(RunbookRequest order, IReadOnlyList<RunbookResult> outcomes)
 {
     /// <summary>A blank to fill in by hand.</summary>
     public const string Blank = "________________";
@@ -39,12 +39,12 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         return sheet with { Summary = [.. Summary()], Parts = [.. Parts()], Small = [source, .. sheet.Small] };
     }
 
-    public static string TitleOf(BriefOrder order) =>
+    public static string TitleOf(RunbookRequest order) =>
         $"{(order.Plan.IsDowngrade ? "Downgrade" : "Upgrade")} to {order.Inventory.To}"
             + (order.At is { } at ? FormattableString.Invariant($" on {at:yyyy-MM-dd HH:mm} UTC") : "");
 
     /// <summary>Whether a rolling plan fits its window, and which bugs it finds; empty for other plans.</summary>
-    public static IEnumerable<(string Name, string Text)> Reach(BriefOrder order) =>
+    public static IEnumerable<(string Name, string Text)> Reach(RunbookRequest order) =>
         RestartText.Overrun(order)
             .Concat(NodeByNode.TimesOf(order) is { } times ? RollingText.Reach(order, times) : []);
 

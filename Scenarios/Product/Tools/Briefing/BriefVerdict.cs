@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Briefing;
 
 /// <summary>What opens a runbook, its evidence and the terminal's output.</summary>
 /// <param name="outcomes">The simulated scenarios' outcomes, the plan's first; empty until they finish.</param>
-internal sealed class BriefVerdict(BriefOrder order, IReadOnlyList<Outcome> outcomes)
+internal sealed class BriefVerdict(RunbookRequest order, IReadOnlyList<RunbookResult> outcomes)
 {
     private const string MayHalt = "Will the network halt?";
 
@@ -42,7 +42,7 @@ internal sealed class BriefVerdict(BriefOrder order, IReadOnlyList<Outcome> outc
         }
     }
 
-    private Outcome Planned => outcomes[0];
+    private RunbookResult Planned => outcomes[0];
 
     /// <summary>What the plan's own runs assume.</summary>
     private string Condition => order.IsRollingDowngrade

@@ -9,7 +9,7 @@ namespace FlowSim.Scenarios.Briefing;
 /// <remarks>The simulation replaces every database, so it cannot test the nodes' steps. The runbook leaves them to
 /// Flow's guide. The usual steps do not fit either: a backup has the old chain, and beacon keys come from the
 /// bootstrap files.</remarks>
-internal sealed class BySpork() : Playbook("spork", "the announced time")
+internal sealed class BySpork() : StrategyRunbook("spork", "the announced time")
 {
     public const string Question = "How to spork?";
 
@@ -31,18 +31,18 @@ internal sealed class BySpork() : Playbook("spork", "the announced time")
     ];
 
     /// <summary>No node runs during the wait, so it needs no compression.</summary>
-    internal override BriefClock ClockFor(BriefOrder order) => BriefClock.RealTime;
+    internal override BriefClock ClockFor(RunbookRequest order) => BriefClock.RealTime;
 
     public override string WithManyExecutionNodes =>
         "Check the version and root snapshot of each before you start the first.";
 
-    public override string Told(BriefOrder order) =>
+    public override string Told(RunbookRequest order) =>
         $"All nodes stop, and start again with {order.Inventory.To} on an empty database once the new root snapshot "
             + "is ready.";
 
-    public override IReadOnlyList<Duty> Duties(BriefOrder order) => Everybody(order.Window, order.Window);
+    public override IReadOnlyList<RestartWindow> Duties(RunbookRequest order) => Everybody(order.Window, order.Window);
 
-    internal override FleetSchedule PlanFor(BriefOrder order)
+    internal override FleetSchedule PlanFor(RunbookRequest order)
     {
         Inventory inventory = order.Inventory;
         return new FleetSchedule(inventory, inventory.Replaced, inventory is { IsDone: true, IsDowngrade: false } ? []
@@ -52,9 +52,9 @@ internal sealed class BySpork() : Playbook("spork", "the announced time")
         };
     }
 
-    public override IReadOnlyList<Chore> Day(BriefOrder order) =>
+    public override IReadOnlyList<OperatorTask> Day(RunbookRequest order) =>
     [
-        .. PlanFor(order).Steps.Select(step => Chore.Of(step, "All nodes",
+        .. PlanFor(order).Steps.Select(step => OperatorTask.Of(step, "All nodes",
             $"Follow Flow's guide with {step.Version}, but copy the node's data before you clear it. See '{Question}'",
             $"Stop {order.Clock.Text(step.From)}. The snapshot is expected {order.Clock.Text(step.Until)}",
             Worked)),
@@ -72,21 +72,21 @@ internal sealed class BySpork() : Playbook("spork", "the announced time")
         ],
     };
 
-    public override string CallOff(BriefOrder order) =>
+    public override string CallOff(RunbookRequest order) =>
         "If the root snapshot is not ready, and only before any node has started from it. The old chain can resume "
             + "only from its databases, which Flow's guide empties. Have operators copy them first.";
 
-    public override string InsteadOfFaulty(BriefOrder order) => "Wait for a fixed release.";
+    public override string InsteadOfFaulty(RunbookRequest order) => "Wait for a fixed release.";
 
-    public override IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order)
+    public override IReadOnlyList<RunbookScenario> Rehearsals(RunbookRequest order)
     {
         if (PlanFor(order).Steps is not [var step]) return [];
         UpgradePlan upgrade = new("spork")
         {
-            Options = Yaml.Mapping(("image", Rehearsal.ImageOf(step.Version)),
-                ("at", Rehearsal.Text(Start + step.From)), ("preparation", Rehearsal.Text(step.Until - step.From))),
+            Options = Yaml.Mapping(("image", RunbookScenario.ImageOf(step.Version)),
+                ("at", RunbookScenario.Text(Start + step.From)), ("preparation", RunbookScenario.Text(step.Until - step.From))),
         };
-        var planned = Rehearsal.AsPlanned(upgrade, Start + step.Until + Slowest + Loading(order) + Rest);
+        var planned = RunbookScenario.AsPlanned(upgrade, Start + step.Until + Slowest + Loading(order) + Rest);
         return
         [
             planned,

@@ -11,16 +11,16 @@ internal static class ChangeSteps
 {
     public const string Question = "What if the upgrade is moved or cancelled?";
 
-    public static SheetPart Part(BriefOrder order, FleetSchedule plan) =>
+    public static SheetPart Part(RunbookRequest order, FleetSchedule plan) =>
         new(Question, "Follow the plan until the coordinator says that the change is sealed, or that no boundary will "
             + "be set. Then act before the chain reaches the old height, or an earlier new one.")
         { Steps = [.. Steps(order, plan)] };
 
-    private static IEnumerable<SheetStep> Steps(BriefOrder order, FleetSchedule plan)
+    private static IEnumerable<SheetStep> Steps(RunbookRequest order, FleetSchedule plan)
     {
         string[] early = [.. plan.Inventory.Of(Role.Verification).Except(plan.Inventory.Older)
             .Except(plan.Nodes(StepKind.Revert)).Select(node => $"{node.Name} ({node.Operator})")];
-        yield return new("Change the boundary", Who.Governance,
+        yield return new("Change the boundary", Actor.Governance,
             Invariant($"Delete it. For a move, also set the new one, at least {ByHeight.Frozen:N0} blocks ahead."),
             null, "All of that is sealed. For a move, the coordinator sends a new runbook.", "Keep to the plan.");
         yield return new("Call off the restarts", "all operators, verification first",
@@ -31,7 +31,7 @@ internal static class ChangeSteps
             null, "No restart is set for the old height. After a move, set it for the new one.", "Call.");
         if (order.Timing.Drains)
         {
-            yield return new("Move the stop", Who.Execution, "Send this only on the coordinator's word, and without a "
+            yield return new("Move the stop", Actor.Execution, "Send this only on the coordinator's word, and without a "
                     + Invariant($"restart. If the upgrade is cancelled, NEW_HEIGHT is {Upgrades.Drain.Never.Value}."),
                 NodeScripts.StopAt("NEW_HEIGHT"), "'ok'.",
                 "After 'new stop height is later', send it with NEW_HEIGHT minus 1, and at once with NEW_HEIGHT. After "
@@ -39,7 +39,7 @@ internal static class ChangeSteps
                     + "--pause-execution, and send it again. Call unless that ends in 'ok'.");
         }
 
-        yield return new("Collect the reports", Who.Coordinator, "Ask the operators.", null,
+        yield return new("Collect the reports", Actor.Coordinator, "Ask the operators.", null,
             "A report for every verification node and every execution node.", "Call each operator who is missing.");
     }
 }

@@ -8,9 +8,9 @@ internal static class Duties
     /// <summary>The number of header rows in the runbook's task table.</summary>
     public const int Heads = 4;
 
-    public static IReadOnlyList<IReadOnlyList<string>> Of(BriefOrder order)
+    public static IReadOnlyList<IReadOnlyList<string>> Of(RunbookRequest order)
     {
-        IReadOnlyList<Chore> chores = order.Playbook.Day(order);
+        IReadOnlyList<OperatorTask> chores = order.Playbook.Day(order);
         NodeSpec[][] members = [.. chores.Select(chore => MembersOf(chore, order))];
         return
         [
@@ -29,13 +29,13 @@ internal static class Duties
     }
 
     /// <summary>
-    /// A task's nodes. Tasks of a user-defined <c>Playbook</c> list none, so they get all outdated nodes of their
+    /// A task's nodes. Tasks of a user-defined <c>StrategyRunbook</c> list none, so they get all outdated nodes of their
     /// roles.
     /// </summary>
-    private static NodeSpec[] MembersOf(Chore chore, BriefOrder order) =>
+    private static NodeSpec[] MembersOf(OperatorTask chore, RunbookRequest order) =>
         [.. chore.Step?.Nodes ?? order.Inventory.Older.Where(node => chore.Roles.Contains(node.Role))];
 
-    private static string Cell(Chore chore, Inventory inventory, NodeSpec[] own) => string.Join("; ",
+    private static string Cell(OperatorTask chore, Inventory inventory, NodeSpec[] own) => string.Join("; ",
         from role in chore.Roles
         let nodes = own.Where(node => node.Role == role).ToArray()
         where nodes.Length > 0

@@ -9,7 +9,7 @@ internal static class EarlyNodes
 
     /// <summary>The steps, each at the latest time at which it may begin.</summary>
     /// <param name="deadline">When all nodes must be back, relative to the height.</param>
-    public static PlanStep[] Reverts(BriefOrder order, SemanticVersion previous, SimDuration deadline)
+    public static PlanStep[] Reverts(RunbookRequest order, SemanticVersion previous, SimDuration deadline)
     {
         (RestartBatches Batches, SimDuration Length)[] steps = [.. Executors(order), .. Verifiers(order)];
         return [.. steps.Select((step, index) =>
@@ -25,7 +25,7 @@ internal static class EarlyNodes
 
     /// <summary>Two early execution nodes can cause an execution fork, so they do not take turns. Only the two nodes
     /// that a seal needs stay online, and the next batch allows for loading the state.</summary>
-    private static IEnumerable<(RestartBatches, SimDuration)> Executors(BriefOrder order)
+    private static IEnumerable<(RestartBatches, SimDuration)> Executors(RunbookRequest order)
     {
         int size = Math.Max(1, order.RestartRule.Count(Role.Execution) - 2);
         NodeSpec[][] batches = [.. Of(order, Role.Execution).Chunk(size)];
@@ -35,11 +35,11 @@ internal static class EarlyNodes
     }
 
     /// <summary>Verification nodes revert only if there are enough of them to be a chunk's only verifiers.</summary>
-    private static IEnumerable<(RestartBatches, SimDuration)> Verifiers(BriefOrder order) =>
+    private static IEnumerable<(RestartBatches, SimDuration)> Verifiers(RunbookRequest order) =>
         from batches in RestartBatches.Of(Of(order, Role.Verification), order.RestartRule)
         where batches.Nodes.Count >= Preparations.PerChunk
         select (batches, RollingTimes.Minutes(batches.LengthWith(RestartTimes.UsualDowntime)));
 
-    private static IEnumerable<NodeSpec> Of(BriefOrder order, Role role) =>
+    private static IEnumerable<NodeSpec> Of(RunbookRequest order, Role role) =>
         order.Inventory.Of(role).Except(order.Inventory.Older);
 }

@@ -24,17 +24,17 @@ internal static class EmergencyCases
     ];
 
     /// <summary>How the runs seal, and how to find out whether the network does too.</summary>
-    public static string Note(BriefOrder order) =>
+    public static string Note(RunbookRequest order) =>
         $"Assumed: {(order.EmergencySealing is true ? "one" : "no")} consensus node runs with "
             + $"--emergency-sealing-active, and all require approvals. If {NodeScripts.Check} shows 'seals without "
             + "approvals' rising, verifiers can neither halt sealing nor prevent an incorrect seal.";
 
     /// <summary>The scenarios beside the plan's own. None if emergency sealing is known to be off.</summary>
-    public static IEnumerable<Rehearsal> Rehearsals(BriefOrder order)
+    public static IEnumerable<RunbookScenario> Rehearsals(RunbookRequest order)
     {
         if (order is not { Playbook: ByHeight, EmergencySealing: not false }) return [];
-        Rehearsal worst = order.Playbook.Rehearsals(order with { ChunksAffected = StudyFormat.Everything })[0];
-        Rehearsal[] all =
+        RunbookScenario worst = order.Playbook.Rehearsals(order with { ChunksAffected = StudyFormat.Everything })[0];
+        RunbookScenario[] all =
         [
             order.Playbook.Rehearsals(order)[0], worst,
             worst with { Upgrade = ByHeight.TooEarly(order, worst.Upgrade, order.Inventory.Of(Role.Execution)) },
@@ -48,7 +48,7 @@ internal static class EmergencyCases
 
     /// <summary>The runbook's section; empty without runs.</summary>
     /// <param name="outcomes">All simulated scenarios, by name.</param>
-    public static IEnumerable<SheetPart> Part(BriefOrder order, IReadOnlyDictionary<string, Outcome> outcomes)
+    public static IEnumerable<SheetPart> Part(RunbookRequest order, IReadOnlyDictionary<string, RunbookResult> outcomes)
     {
         bool isOn = order.EmergencySealing is true;
         if (outcomes.GetValueOrDefault(isOn ? Planned : Planned + On) is not { } planned
@@ -80,6 +80,6 @@ internal static class EmergencyCases
     }
 
     /// <summary>The most blocks that any run sealed without approvals.</summary>
-    public static int Unverified(Outcome outcome) =>
+    public static int Unverified(RunbookResult outcome) =>
         (int)outcome.Runs.Max(run => run[PipelineMetrics.EmergencySeals.Name] ?? 0);
 }

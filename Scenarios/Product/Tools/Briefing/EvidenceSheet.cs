@@ -6,8 +6,8 @@ namespace FlowSim.Scenarios.Briefing;
 /// <summary>Builds the page behind a runbook's verdict: the simulation's results and assumptions.</summary>
 /// <param name="outcomes">The outcomes of the plan, and then of its variants.</param>
 /// <param name="trials">The outcomes of all scenarios by name, which for a recovery trial is its cause's.</param>
-internal sealed class EvidenceSheet(BriefOrder order, IReadOnlyList<Outcome> outcomes,
-    IReadOnlyDictionary<string, Outcome> trials)
+internal sealed class EvidenceSheet(RunbookRequest order, IReadOnlyList<RunbookResult> outcomes,
+    IReadOnlyDictionary<string, RunbookResult> trials)
 {
     public const string Page = "brief-evidence";
 
@@ -65,7 +65,7 @@ internal sealed class EvidenceSheet(BriefOrder order, IReadOnlyList<Outcome> out
         .. order.Comparison is { } compared ? [compared.Assumptions] : (string[])[],
     ];
 
-    public static string AssumedShare(BriefOrder order) =>
+    public static string AssumedShare(RunbookRequest order) =>
         order.Replay is { } measured ? $"{measured} Simulated: {order.Change}."
             : $"Assumed: the release changes the result of {order.Change}. Measure it, and use --replay-log.";
 
@@ -97,7 +97,7 @@ internal sealed class EvidenceSheet(BriefOrder order, IReadOnlyList<Outcome> out
         yield return "The runs with a bug end with the third turn, so their delays cover only a part of the plan.";
     }
 
-    public static string AssumedLoading(BriefOrder order) => order.LoadState is { } time
+    public static string AssumedLoading(RunbookRequest order) => order.LoadState is { } time
         ? $"Assumed: an execution node loads its state for {Words.Time(time)} at each start."
         : "Assumed: a ledger service keeps each execution node's state. If nodes load it, use --load-state.";
 }

@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Briefing;
 
 /// <summary>A cause of failure, with the runs in which it halted the network or made a node diverge.</summary>
 /// <param name="Stopped">The affected runs, each with its rehearsal.</param>
-internal sealed record FailureCause(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, Measurement Run)> Stopped)
+internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario Rehearsal, Measurement Run)> Stopped)
 {
     /// <summary>
     /// The diagnosis time when recovery is simulated. It is long enough that any halt caused by a diverged node occurs
@@ -21,9 +21,9 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(Rehearsal Rehear
     /// <summary>
     /// The causes that can occur under the upgrade strategy or did occur in simulation, the easiest to repair first.
     /// </summary>
-    public static IReadOnlyList<FailureCause> Of(BriefOrder order, IReadOnlyList<Outcome> outcomes)
+    public static IReadOnlyList<FailureCause> Of(RunbookRequest order, IReadOnlyList<RunbookResult> outcomes)
     {
-        ILookup<Cause?, (Rehearsal, Measurement)> stopped = outcomes
+        ILookup<Cause?, (RunbookScenario, Measurement)> stopped = outcomes
             .SelectMany(outcome => outcome.Runs, (outcome, run) => (outcome.Rehearsal, Run: run))
             .ToLookup(one => CauseOf(one.Run, order));
         return
@@ -34,35 +34,35 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(Rehearsal Rehear
     }
 
     /// <summary>The number of halted runs that match no known cause.</summary>
-    public static int Unexplained(IReadOnlyList<Outcome> outcomes) => outcomes.Sum(outcome =>
-        outcome.Runs.Count(run => Outcome.IsStuck(run) && Cause.Of(run) is null));
+    public static int Unexplained(IReadOnlyList<RunbookResult> outcomes) => outcomes.Sum(outcome =>
+        outcome.Runs.Count(run => RunbookResult.IsStuck(run) && Cause.Of(run) is null));
 
     /// <summary>A scenario that repeats the first affected run, with operators following the runbook; null if there is
     /// none.</summary>
-    public Rehearsal? Trial(BriefOrder order) => Repeated(order) is { } rehearsal
+    public RunbookScenario? Trial(RunbookRequest order) => Repeated(order) is { } rehearsal
         ? rehearsal.Variant(Cause.Name,
             (rehearsal.If.Length == 0 ? "If" : $"{rehearsal.If}, and") + " operators follow the recovery steps",
             rehearsal.Upgrade.With(RunbookFormat.Key,
-                Yaml.Mapping(("diagnosis", Rehearsal.Text(Diagnosis)), ("fix-after", "0s"),
+                Yaml.Mapping(("diagnosis", RunbookScenario.Text(Diagnosis)), ("fix-after", "0s"),
                     ("seal-without-approvals", Cause is RefusingVerifiers && RepairSteps.OffersEmergency(order)))))
         : null;
 
     /// <summary>A table row: the symptom, and what the simulation showed of it and its remedy.</summary>
     /// <param name="trial">The outcome of the recovery trial; null if there was none.</param>
-    public IReadOnlyList<string> Row(BriefOrder order, Outcome? trial) =>
+    public IReadOnlyList<string> Row(RunbookRequest order, RunbookResult? trial) =>
         [Cause.Seen(order), $"{Found()} {Tried(order, trial)}".Trim()];
 
     /// <summary>What operators have to repair after a run; null for nothing, or for an unknown cause.</summary>
-    private static Cause? CauseOf(Measurement run, BriefOrder order)
+    private static Cause? CauseOf(Measurement run, RunbookRequest order)
     {
         // A rolling plan stops a bug before it halts the network, but leaves a diverged node.
-        if (Outcome.IsStuck(run) || (order.Playbook is NodeByNode && Outcome.WrongOf(run).Any())) return Cause.Of(run);
+        if (RunbookResult.IsStuck(run) || (order.Playbook is NodeByNode && RunbookResult.WrongOf(run).Any())) return Cause.Of(run);
         return DivergedNode.Only.Guilty(run).Count > 0 ? DivergedNode.Only : null;
     }
 
     /// <remarks>Users select <c>faulty-version</c> by name, so a rolling plan has it even if its bug never struck.
     /// </remarks>
-    private Rehearsal? Repeated(BriefOrder order)
+    private RunbookScenario? Repeated(RunbookRequest order)
     {
         if (Stopped is [var (rehearsal, run), ..]) return rehearsal with { Seed = run.Key.Seed };
         if (Cause is not FaultyVersion || order.Playbook is not NodeByNode) return null;
@@ -80,15 +80,15 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(Rehearsal Rehear
             + $"{Words.Nodes(Cause.Guilty(Stopped[0].Run).Select(start => start.Node))}.";
     }
 
-    private static string Down(Outcome trial) => trial.Rehearsal.Compression is null
+    private static string Down(RunbookResult trial) => trial.Rehearsal.Compression is null
         ? trial.HalfText(DivergenceMetrics.SealingLost)
         : trial.LongestSealingStall;
 
-    private string Tried(BriefOrder order, Outcome? trial)
+    private string Tried(RunbookRequest order, RunbookResult? trial)
     {
         if (trial is not { Runs: [var tried] }) return "";
         string harm = Harm.IncorrectSeal.IsIn(tried) ? " An incorrect result was sealed." : "";
-        if (Outcome.IsStuck(tried)
+        if (RunbookResult.IsStuck(tried)
             || tried[RecoveryMetrics.Outages.Name] + tried[RecoveryMetrics.RepairedNodes.Name] != 0)
         {
             string fix = Cause is FaultyVersion ? " and no wait for the fix" : "";
@@ -99,14 +99,14 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(Rehearsal Rehear
         // Simulated operators always replace an outdated image, and that counts as no recovery.
         if (Cause is OutdatedNodes)
             return $"In a longer run, the network resumed once operators had started these nodes.{harm}";
-        return Stopped is [var (_, run), ..] && Outcome.IsStuck(run)
+        return Stopped is [var (_, run), ..] && RunbookResult.IsStuck(run)
             ? $"In a longer run, the network resumed without the repair.{harm}"
             : $"No alert led to the repair.{harm}";
     }
 
-    private static string Ending(Outcome trial) => trial.Runs[0] switch
+    private static string Ending(RunbookResult trial) => trial.Runs[0] switch
     {
-        var run when Outcome.IsStuck(run) => "the network did not recover.",
+        var run when RunbookResult.IsStuck(run) => "the network did not recover.",
         var run when run[RecoveryMetrics.Sporks.Name] > 0 => "the network needed a spork.",
         var run when run[RecoveryMetrics.Outages.Name] > 0 => $"sealing was down for {Down(trial)}"
             + (EmergencyCases.Unverified(trial) is > 0 and var blocks
@@ -115,7 +115,7 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(Rehearsal Rehear
         _ => "all nodes recovered without a halt.",
     };
 
-    private static string Reloading(BriefOrder order, Measurement tried)
+    private static string Reloading(RunbookRequest order, Measurement tried)
     {
         if (tried[RecoveryMetrics.RepairedNodes.Name] is not > 0) return "";
         SimDuration time = order.LoadState ?? StudyClock.Median(order.Processing.LoadState);

@@ -17,7 +17,7 @@ internal static class Headlines
     /// <summary>How long sealing is delayed under each of the operators' choices.</summary>
     /// <param name="outcomes">The simulated scenarios' outcomes, the plan's first.</param>
     /// <param name="halts">The probability of a halt; 0 if there is no estimate.</param>
-    public static string DowntimeOf(BriefOrder order, IReadOnlyList<Outcome> outcomes, double halts)
+    public static string DowntimeOf(RunbookRequest order, IReadOnlyList<RunbookResult> outcomes, double halts)
     {
         if (order.Factor > 1)
             return $"Compressed runs give no median. Longest stall of sealing: {outcomes[0].LongestSealingStall}.";
@@ -28,12 +28,12 @@ internal static class Headlines
             + (halts == 0 ? "" : $" A halt is assumed to last {Words.Time(ProcedureStudy.Outage)}, which at this risk "
                 + $"is {(added < 1 ? "less than 1 s" : Words.Time(added))} per upgrade.");
 
-        string Delay(Outcome outcome) => $"for {outcome.HalfText(DivergenceMetrics.SealingNormalAfter)}"
+        string Delay(RunbookResult outcome) => $"for {outcome.HalfText(DivergenceMetrics.SealingNormalAfter)}"
             + (outcome.Rehearsal.Choice is [var first, .. var rest] ? $" {char.ToLowerInvariant(first)}{rest}" : "");
     }
 
     /// <summary>A sentence on how long sealing may pause while finalization stays live.</summary>
-    public static string Expiry(BriefOrder order) => FormattableString.Invariant(
+    public static string Expiry(RunbookRequest order) => FormattableString.Invariant(
         $"After about {order.Lengths.SecondsOf(Access.AccessSpec.FlowGo.GreatestAge) / 60:0} min without a seal, ")
         + "transactions that refer to the latest sealed block are refused.";
 

@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Briefing;
 /// <summary>The steps of an HCU, in chronological order.</summary>
 /// <remarks>The log lines are in flow-go's stop_control.go. Flow's guide runs nodes at --loglevel ERROR, which hides
 /// them.</remarks>
-internal sealed class HeightSteps(BriefOrder order)
+internal sealed class HeightSteps(RunbookRequest order)
 {
     /// <summary>The sealing lag that counts as a backlog, in blocks. ASSUMPTION: about twice the usual.</summary>
     private const int MostLag = 25;
@@ -43,7 +43,7 @@ internal sealed class HeightSteps(BriefOrder order)
     public static string UntilSignal(FleetSchedule plan) => "Before the coordinator's signal, start an execution node "
         + $"that exits at the height only with {plan.Previous} and --pause-execution.";
 
-    private SheetStep GiveSignal => new(Signal, Who.Coordinator,
+    private SheetStep GiveSignal => new(Signal, Actor.Coordinator,
         "Once the verification operators have reported the following, tell the execution operators to upgrade."
             + (drains ? "" : " Each node upgrades only after its exit at the height, and drops --pause-execution."),
         null,
@@ -53,7 +53,7 @@ internal sealed class HeightSteps(BriefOrder order)
             + $"a node has executed the height. If sealing stalls for {Words.Time(waits.Deadline)} before that block "
             + "and you find no cause, have the verification nodes restart anyway.");
 
-    private SheetStep Bypass => new(OldVerifiers, Who.Coordinator,
+    private SheetStep Bypass => new(OldVerifiers, Actor.Coordinator,
         "Give the signal. " + (RepairSteps.OffersEmergency(order)
             ? $"Wait until the last old block is sealed, and two execution nodes on {target} have executed the height. "
                 + $"Then have the consensus operator who stands by {RepairSteps.Emergency} (see the repairs)."
@@ -71,17 +71,17 @@ internal sealed class HeightSteps(BriefOrder order)
     {
         if (drains)
         {
-            yield return new("Set the stop", Who.Execution, $"Send this by {order.Clock.Time(StopsSet)}, and report.",
+            yield return new("Set the stop", Actor.Execution, $"Send this by {order.Clock.Time(StopsSet)}, and report.",
                 NodeScripts.StopAt(Height(0)), "'ok'.", "Call.");
         }
 
-        yield return new("Raise the log level", Who.Execution,
+        yield return new("Raise the log level", Actor.Execution,
             drains ? "Send this, and report that automatic upgrades are off." : "Send this, and report.",
             NodeScripts.Admin("set-log-level", "\"info\""), "'ok'.", "Call.");
-        yield return new("Set the boundary", Who.Governance, $"After those reports, set the version boundary to "
+        yield return new("Set the boundary", Actor.Governance, $"After those reports, set the version boundary to "
                 + $"{plan.Boundary} for the upgrade height.", null,
             "It is sealed well before the deadline for cancelling.", "Move the upgrade.");
-        yield return new("Check the boundary", Who.Execution, "Read the node's log once the boundary is sealed.", null,
+        yield return new("Check the boundary", Actor.Execution, "Read the node's log once the boundary is sealed.", null,
             "'New version beacon found', with the upgrade height as stop_height." + (!drains ? ""
                 : " Two lines that look like errors confirm the stop: 'cannot set stopHeight' with the old_stop "
                     + $"stop@{Height(0)}[manual], and 'Cannot change stop boundary'."),
@@ -93,7 +93,7 @@ internal sealed class HeightSteps(BriefOrder order)
         if (plan.Steps.Any(step => step.IsScripted))
         {
             string trigger = drains ? $"sealed {Height(1)}" : $"finalized {Height(ByHeight.Lead(order))}";
-            yield return new("Start the restart script", Who.Verification,
+            yield return new("Start the restart script", Actor.Verification,
                 "Start it for each node in 'Who does what?', before the deadline for cancelling. Report when it runs, "
                     + "when the old version is down, and when the new one is up.",
                 NodeScripts.Watching($"{trigger} && RESTART"),
@@ -101,19 +101,19 @@ internal sealed class HeightSteps(BriefOrder order)
         }
 
         string lag = NodeScripts.Watching(Invariant($"lag {MostLag}"));
-        yield return new("Decide", Who.Coordinator, "Run this shortly before the deadline for cancelling."
+        yield return new("Decide", Actor.Coordinator, "Run this shortly before the deadline for cancelling."
                 + (RepairSteps.OffersEmergency(order) ? " Name a consensus operator who stands by." : ""), lag,
             Invariant($"A lag of at most {MostLag} blocks, and all reports."),
             "Call for missing reports. Have governance cancel or move the upgrade if sealing is live with a larger "
                 + "lag, or if fewer than two execution nodes are ready."
                 + (drains ? " If the lag rises after the deadline, keep to the plan." : ""));
         yield return drains
-            ? new("Check the stop", Who.Execution, "A restart erases the stop. Unless this height was moved or "
+            ? new("Check the stop", Actor.Execution, "A restart erases the stop. Unless this height was moved or "
                     + "cancelled, send it again after any restart before the height, and as a last check "
                     + $"{order.Clock.Text(StopsChecked)}.", NodeScripts.StopAt(Height(0)), "'ok'.",
                 $"Send it with {Height(1)}, and at once with {Height(0)}. Call unless both answer 'ok'. "
                     + UntilSignal(plan))
-            : new("Watch the lag", Who.Coordinator, "Repeat this until the height.", lag,
+            : new("Watch the lag", Actor.Coordinator, "Repeat this until the height.", lag,
                 Invariant($"A lag of at most {MostLag} blocks."),
                 $"Order '{LateDrain.Name}'. If three verification nodes have already restarted, it is too late: keep "
                     + "to the plan, and expect a stall.");
@@ -124,14 +124,14 @@ internal sealed class HeightSteps(BriefOrder order)
         if (drains)
         {
             yield return GiveSignal;
-            yield return new("Upgrade the execution nodes", Who.Execution,
+            yield return new("Upgrade the execution nodes", Actor.Execution,
                 "Run this only on the coordinator's signal: one earlier node can halt sealing. Leave out "
                     + "--pause-execution.", NodeScripts.Watching($"executed {Height(1)} && RESTART"),
                 "The node restarts.", "Call.");
         }
 
         string nodes = drains ? "access nodes" : "the nodes that have no restart script";
-        yield return new("Finish the upgrade", Who.All,
+        yield return new("Finish the upgrade", Actor.All,
             $"Restart {nodes} as 'Who does what?' says. Check every upgraded node.", NodeScripts.State,
             $"HEALTHY, with {target}, once two execution nodes have loaded their state.",
             RepairSteps.AfterLastCheck(order));
@@ -139,13 +139,13 @@ internal sealed class HeightSteps(BriefOrder order)
 
     private IEnumerable<SheetStep> Restores()
     {
-        yield return new("Restore an execution node", Who.Owner,
+        yield return new("Restore an execution node", Actor.Owner,
             $"Never start {target} on a backup from before the height, even days later. Start {plan.Previous}, wait "
                 + $"until it stops at the height, and then start {target}"
                 + (drains ? ", but not before the signal." : "."), NodeScripts.State,
             "HEALTHY. Then take a new backup, when the coordinator calls it.",
             "Repeat the check while it prints LAGGING, or else call.");
-        yield return new("Join, or restore a verification node", Who.Owner,
+        yield return new("Join, or restore a verification node", Actor.Owner,
             $"Start {target} from a root snapshot or backup that was taken after the height was sealed.",
             NodeScripts.State, "HEALTHY.", "Repeat the check while it prints LAGGING, or else call.");
     }

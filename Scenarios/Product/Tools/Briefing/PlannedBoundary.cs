@@ -14,7 +14,7 @@ internal sealed class PlannedBoundary
 
     /// <param name="version">The version that the plan's boundary requires.</param>
     /// <param name="head">The height of the snapshot's newest block.</param>
-    public PlannedBoundary(BriefOrder order, SnapshotVersions snapshot, SemanticVersion version, Height head)
+    public PlannedBoundary(RunbookRequest order, SnapshotVersions snapshot, SemanticVersion version, Height head)
     {
         IsEstimated = order.Height is null;
         Height = order.Height is { } given ? new Height((ulong)given) : Estimate(order, snapshot, version, head);
@@ -49,7 +49,7 @@ internal sealed class PlannedBoundary
 
     /// <summary>The height of a boundary with the plan's version at about the upgrade's time, which is taken to be the
     /// plan's own. Otherwise the height of that time or, without a time, the first that governance can set.</summary>
-    private static Height Estimate(BriefOrder order, SnapshotVersions snapshot, SemanticVersion version, Height head)
+    private static Height Estimate(RunbookRequest order, SnapshotVersions snapshot, SemanticVersion version, Height head)
     {
         double? lead = snapshot.SecondsUntil(order.At);
         foreach (VersionBoundary boundary in snapshot.Boundaries.Where(boundary => boundary.Height > head))

@@ -12,16 +12,16 @@ internal sealed record ProcedureRuns(VerifierTiming Timing, StressCondition Stre
     /// <summary>Whether critical chunks give the risk at any share. Otherwise the runs that halted do.</summary>
     public bool IsEstimated => Runs.All(run => run.Risk is RiskBasis.Counted);
 
-    public Frequency Halts => Frequency.OfRuns(Runs.Select(Outcome.HasHalted));
+    public Frequency Halts => Frequency.OfRuns(Runs.Select(RunbookResult.HasHalted));
 
     public IReadOnlyList<SharedSymptom> Symptoms => Analysis.Comparison.Symptoms.Of(Runs);
 
     /// <summary>The runs that sealed a block without approvals.</summary>
-    public int Unverified => Runs.Count(Outcome.IsUnverified);
+    public int Unverified => Runs.Count(RunbookResult.IsUnverified);
 
     /// <summary>The runs that halted, or sealed an unverified or incorrect result.</summary>
     public int Failures =>
-        Runs.Count(run => Outcome.HasHalted(run) || Outcome.IsUnverified(run) || Harm.IncorrectSeal.IsIn(run));
+        Runs.Count(run => RunbookResult.HasHalted(run) || RunbookResult.IsUnverified(run) || Harm.IncorrectSeal.IsIn(run));
 
     /// <summary>The mean number of critical chunks; null unless <see cref="IsEstimated"/>.</summary>
     public double? Critical => IsEstimated ? Runs.Average(run => ((RiskBasis.Counted)run.Risk!).Critical) : null;
@@ -30,7 +30,7 @@ internal sealed record ProcedureRuns(VerifierTiming Timing, StressCondition Stre
 
     /// <summary>The probability of a halt, with its confidence interval.</summary>
     public Estimate Risk(double share) =>
-        IsEstimated ? SetFigure.Of(At(share), WindowMetrics.HaltRisk).Estimate! : Halts.Rate!;
+        IsEstimated ? SetEstimate.Of(At(share), WindowMetrics.HaltRisk).Estimate! : Halts.Rate!;
 
     /// <summary>Each run's expected downtime of sealing, in seconds, given the length of a halt.</summary>
     public double[] Downtimes(double share, SimDuration outage) => IsEstimated
@@ -39,7 +39,7 @@ internal sealed record ProcedureRuns(VerifierTiming Timing, StressCondition Stre
             OutageSeconds = outage.TotalSeconds,
         }).Of(WindowMetrics.Downtime)!.Value)]
         : [.. Runs.Select(run =>
-            Outcome.HasHalted(run) ? outage.TotalSeconds : run[DivergenceMetrics.SealingLost.Name] ?? 0)];
+            RunbookResult.HasHalted(run) ? outage.TotalSeconds : run[DivergenceMetrics.SealingLost.Name] ?? 0)];
 
-    private SetOfRuns At(double share) => HaltEstimator.At(new SetOfRuns(Timing.Name, Runs), share);
+    private SetSample At(double share) => HaltEstimator.At(new SetSample(Timing.Name, Runs), share);
 }

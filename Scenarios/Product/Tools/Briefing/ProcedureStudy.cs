@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Briefing;
 /// <summary>Builds the scenarios in which <c>flowsim brief</c> compares HCU procedures.</summary>
 /// <remarks>The scenarios keep the user's execution nodes, verification nodes and chunk rate. The other roles hardly
 /// affect the results and are reduced.</remarks>
-internal sealed class ProcedureStudy(BriefOrder order)
+internal sealed class ProcedureStudy(RunbookRequest order)
 {
     /// <summary>The names of the parameter sets in <see cref="Precautions"/>.</summary>
     public const string Careful = "careful", Staged = "staged", Restoring = "restores-and-joins";
@@ -113,7 +113,7 @@ internal sealed class ProcedureStudy(BriefOrder order)
         return Scenario($"{timing.Name}-{stress.Name}", $"What if verifiers restart {timing.Text}? {stress.Heading}.",
             Math.Max(FewestSeeds, order.Seeds)).With(Mapping(
                 ("protocol", Mapping(("staking-views", order.Lengths.StakingViews), ("governance", plan.Governance))),
-                ("upgrade", plan.Written(images, "new", Rehearsal.Text)),
+                ("upgrade", plan.Written(images, "new", RunbookScenario.Text)),
                 ("faults", stress == StressCondition.Backlog ? List(ByHeight.Backlog(height)) : null),
                 ("duration", Mapping(("time", length))), ("sets", List(Set(timing.Name, null))), ("may-halt", true)));
     }

@@ -19,7 +19,7 @@ internal static class RestartText
         string answer = "The limits hold for the whole network, and include nodes that are already offline.";
         if (!plan.Nodes(StepKind.Restart).All(RestartRule.Covers)) answer += " A node of weight 0 needs no batch.";
         SheetStep[] again = CheckAgain(plan);
-        SheetStep call = new("Call each batch", Who.Coordinator,
+        SheetStep call = new("Call each batch", Actor.Coordinator,
             $"Spread a role's batches evenly over its period. First collect the reports of '{CommonSteps.Checking}'"
                 + (again.Length > 0 ? $" and '{Rechecking}'." : ".")
                 + (plan.Restarting(Role.Consensus).Count > 0 ? StopText.Keys(rule) : ""),
@@ -44,7 +44,7 @@ internal static class RestartText
     }
 
     /// <summary>Says that the schedule exceeds the window; empty if it fits.</summary>
-    public static IEnumerable<(string Name, string Text)> Overrun(BriefOrder order)
+    public static IEnumerable<(string Name, string Text)> Overrun(RunbookRequest order)
     {
         if (order.Playbook is not NodeByNode || order.Plan.End <= order.Window) yield break;
         yield return ("The window is too short", $"The schedule takes {RollingText.Exact(order.Plan.End)}, not "

@@ -15,7 +15,7 @@ internal sealed class RestartTimes
     private readonly SimDuration loading, reloading, busyPerView, view;
 
     /// <param name="slower">How much longer than in the profile a block takes to execute.</param>
-    public RestartTimes(BriefOrder order, SimDuration slower = default)
+    public RestartTimes(RunbookRequest order, SimDuration slower = default)
     {
         ProcessingSpec work = order.Processing;
         loading = order.LoadState ?? StudyNetwork.Long(work.ReachLedger);

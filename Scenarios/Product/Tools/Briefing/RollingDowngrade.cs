@@ -19,7 +19,7 @@ internal static class RollingDowngrade
 
     /// <summary>Execution nodes return one at a time only until sealing can do without the faulty version. While two
     /// still run it, they can cause an execution fork, so the rest then return together.</summary>
-    public static ExecutionTurns Turns(BriefOrder order, IEnumerable<NodeSpec> returning)
+    public static ExecutionTurns Turns(RunbookRequest order, IEnumerable<NodeSpec> returning)
     {
         int trusted = order.Inventory.Of(Role.Execution).Except(returning).Count(node => node.Weight > 0);
         SimDuration restart = RollingTimes.Minutes(new RestartTimes(order).CaughtUp(RestartTimes.UsualDowntime));
@@ -27,11 +27,11 @@ internal static class RollingDowngrade
     }
 
     /// <param name="plan">The schedule, in simulated time.</param>
-    public static IEnumerable<Rehearsal> Variants(
-        BriefOrder order, Rehearsal planned, FleetSchedule plan, SimDuration start)
+    public static IEnumerable<RunbookScenario> Variants(
+        RunbookRequest order, RunbookScenario planned, FleetSchedule plan, SimDuration start)
     {
         YamlList repair = List(Mapping(("when", "node-failure"), ("diagnosis", "0s"), ("steps", List(
-            Mapping(("act", "install"), ("image", Rehearsal.ImageOf(plan.Inventory.To))),
+            Mapping(("act", "install"), ("image", RunbookScenario.ImageOf(plan.Inventory.To))),
             Mapping(("act", "roll-back"))))));
         SimDuration reload = RollingTimes.Minutes(new RestartTimes(order).Reload);
         UpgradePlan faulty = WithBug(planned.Upgrade, ("chance", NodeByNode.UsualBugShare));

@@ -11,17 +11,17 @@ internal static class RollingSteps
     private const string CheckAll = "Check every execution node";
 
     /// <summary>The steps of one turn of an upgrade.</summary>
-    public static IEnumerable<SheetStep> OfUpgrade(BriefOrder order, RollingPlan rolling)
+    public static IEnumerable<SheetStep> OfUpgrade(RunbookRequest order, RollingPlan rolling)
     {
-        yield return new(CheckAll, Who.Execution,
+        yield return new(CheckAll, Actor.Execution,
             "Do so before the first turn and at the end of every turn, whatever the node's version. Report the output.",
             NodeScripts.State, "HEALTHY.", "Repeat it after LAGGING. After any other answer, call at once.");
-        yield return new("Call the next turn", Who.Coordinator, "First collect those reports.", null,
+        yield return new("Call the next turn", Actor.Coordinator, "First collect those reports.", null,
             $"{CommonSteps.Progress} Every execution node is HEALTHY, and no upgraded node has exited or stays "
                 + "offline.",
             $"Wait for a node that is LAGGING. If {CommonSteps.NoProgress}, and for anything else, stop the restarts "
                 + $"of all roles. {StallSteps.GoThere}");
-        yield return new("Restart and soak", Who.Owner,
+        yield return new("Restart and soak", Actor.Owner,
             $"Restart with {order.Inventory.To}. Let the node run until the end of its turn, and for at least "
                 + $"{RollingText.Exact(rolling.Soak)} after its first HEALTHY.", NodeScripts.State,
             "HEALTHY by the time in the table.",
@@ -31,20 +31,20 @@ internal static class RollingSteps
     /// <summary>The steps of one turn of a downgrade.</summary>
     public static IEnumerable<SheetStep> OfDowngrade(FleetSchedule plan, RestartRule rule)
     {
-        yield return new("Call the next turn", Who.Coordinator,
+        yield return new("Call the next turn", Actor.Coordinator,
             $"Allow no soak: while two execution nodes run {plan.Abandoned}, its bug can halt the network.", null,
             $"{CommonSteps.Progress} "
                 + (rule.CanSpareAny(Role.Execution) ? "Two other execution nodes are" : "The other node is")
                 + " HEALTHY.",
             $"Wait for that, also during a rollback. If {CommonSteps.NoProgress}, go to '{StallSteps.Question}'");
-        yield return new("Restart", Who.Owner, $"Restart with {plan.Inventory.To} when your turn is called.",
+        yield return new("Restart", Actor.Owner, $"Restart with {plan.Inventory.To} when your turn is called.",
             NodeScripts.State, "HEALTHY.",
             "If the node exits or prints DIVERGED, roll it back and re-execute. If that happens again, call: results "
                 + $"of {plan.Abandoned} may have been sealed.");
     }
 
     /// <summary>The section with which a downgrade begins.</summary>
-    public static SheetPart BeforeDowngrade(BriefOrder order)
+    public static SheetPart BeforeDowngrade(RunbookRequest order)
     {
         if (order.HasNodeSteps)
         {
@@ -54,28 +54,28 @@ internal static class RollingSteps
 
         // A spork's runbook has no preparation, which otherwise fetches the tool.
         return BeforeLeaving(order, "The new chain inherits any incorrect results in its root state.",
-            NodeScripts.FetchTool(Who.Execution, "your node's version", "Call."), ReleaseCheck(order),
-            new("Choose the root state", Who.Coordinator, "Extract it only from a node that matches the last seal.",
+            NodeScripts.FetchTool(Actor.Execution, "your node's version", "Call."), ReleaseCheck(order),
+            new("Choose the root state", Actor.Coordinator, "Extract it only from a node that matches the last seal.",
                 null, "The node prints HEALTHY or STALLED, or the tool finds no mismatch up to that seal.",
                 "Take another node."));
     }
 
     /// <summary>The section with which an HCU begins if execution nodes run its release too early.</summary>
-    public static SheetPart BeforeRevert(BriefOrder order) => BeforeLeaving(order, Reinstalling(order.Plan.Previous),
+    public static SheetPart BeforeRevert(RunbookRequest order) => BeforeLeaving(order, Reinstalling(order.Plan.Previous),
         Decision(order.Inventory.To.ToString(), order.Plan.Previous),
-        new("Revert", Who.Execution, $"Restart with {order.Plan.Previous}, as 'Who does what?' says. "
+        new("Revert", Actor.Execution, $"Restart with {order.Plan.Previous}, as 'Who does what?' says. "
                 + StopText.Condition(order.RestartRule, Role.Execution),
             NodeScripts.State, "HEALTHY.", "Begin no other batch. Call unless the node is LAGGING."));
 
     private static string Reinstalling(SemanticVersion target) =>
         $"Reinstalling {target} repairs no diverged node. Do not overwrite your backups.";
 
-    private static SheetPart BeforeLeaving(BriefOrder order, string why, params SheetStep[] next) =>
+    private static SheetPart BeforeLeaving(RunbookRequest order, string why, params SheetStep[] next) =>
         new(CompareFirst, why)
         {
             Steps =
             [
-                new(CheckAll, Who.Execution, "Report the output, whatever the node's version.", NodeScripts.State,
+                new(CheckAll, Actor.Execution, "Report the output, whatever the node's version.", NodeScripts.State,
                     "HEALTHY.",
                     $"If the node lacks --admin-addr or keeps exiting, first take the step '{NodeScripts.Fetching}'. "
                         + "Then stop the node on the coordinator's word, one working node at a time. "
@@ -87,7 +87,7 @@ internal static class RollingSteps
         };
 
     /// <summary>What the simulation assumes of a downgrade, and no snapshot has shown.</summary>
-    private static SheetStep ReleaseCheck(BriefOrder order)
+    private static SheetStep ReleaseCheck(RunbookRequest order)
     {
         string protocol = order.Versions?.Protocol is { } known
             ? FormattableString.Invariant($"protocol version {known}") : "the current protocol version";
@@ -95,12 +95,12 @@ internal static class RollingSteps
             : " It is not below the version boundary, which --snapshot checks.";
         string fits = order.HasNodeSteps ? $"It supports {protocol}, and can open the data of {order.Plan.Abandoned}."
             : $"It can start from a root snapshot and root state that come from {order.Plan.Abandoned}.";
-        return new("Check the older version", Who.Coordinator, $"Ask the maintainers of {order.Inventory.To}.", null,
+        return new("Check the older version", Actor.Coordinator, $"Ask the maintainers of {order.Inventory.To}.", null,
             fits + boundary, "Do not downgrade.");
     }
 
     private static SheetStep Decision(string faulty, SemanticVersion target) =>
-        new("Judge the reports", Who.Coordinator, "Change no version until you have all of them.", null,
+        new("Judge the reports", Actor.Coordinator, "Change no version until you have all of them.", null,
             "Every node is HEALTHY.",
             $"If nodes print STALLED or STUCK, reinstall nothing, and go to '{StallSteps.Question}' If a node that "
                 + $"never ran {faulty} prints DIVERGED, stop here: results may have been sealed that {target} cannot "

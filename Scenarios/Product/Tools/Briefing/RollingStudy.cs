@@ -9,7 +9,7 @@ internal static class RollingStudy
 {
     /// <summary>The text of the scenario file. It has the user's execution and verification nodes, and few others.
     /// </summary>
-    public static string FileOf(BriefOrder order, RollingTimes times, string command)
+    public static string FileOf(RunbookRequest order, RollingTimes times, string command)
     {
         int Count(Role role) => order.Inventory.Of(role).Count(node => node.Weight > 0);
         long share = (long)Math.Ceiling(times.Plan.ShareFound(times.ChunksPerSecond) * StudyFormat.Everything);
@@ -27,6 +27,6 @@ internal static class RollingStudy
             ("processing", order.LoadState is { } time ? Mapping(("load-state", time)) : null),
             ("seeds", FormattableString.Invariant($"1..{order.Seeds}")), ("decides", List("halt-or-incorrect-seal")),
             (StudyFormat.Key.Key, study));
-        return BlockText.OfCommand(command, Rehearsal.Advice, [scenario], StudyFormat.Key.Key);
+        return BlockText.OfCommand(command, RunbookScenario.Advice, [scenario], StudyFormat.Key.Key);
     }
 }

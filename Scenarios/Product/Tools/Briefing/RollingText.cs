@@ -10,7 +10,7 @@ internal static class RollingText
     public const string Order = "In which order do execution nodes restart?";
 
     /// <summary>Which bugs the soak finds in the window.</summary>
-    public static IEnumerable<(string Name, string Text)> Reach(BriefOrder order, RollingTimes times)
+    public static IEnumerable<(string Name, string Text)> Reach(RunbookRequest order, RollingTimes times)
     {
         string window = Exact(order.Window);
         double chunks = times.Plan.Soak.TotalSeconds * times.ChunksPerSecond;
@@ -44,7 +44,7 @@ internal static class RollingText
     }
 
     /// <summary>The section with every execution node's turn.</summary>
-    public static SheetPart Turns(BriefOrder order, FleetSchedule plan, PlanStep step)
+    public static SheetPart Turns(RunbookRequest order, FleetSchedule plan, PlanStep step)
     {
         ExecutionTurns turns = step.Turns!;
         string unit = order.At is null ? "time after the start" : "UTC";

@@ -18,7 +18,7 @@ internal sealed class RollingTimes
 
     /// <param name="executors">How many execution nodes restart; at least one.</param>
     /// <param name="leastForVerifiers">The time that the verification nodes' batches need; zero without any.</param>
-    public RollingTimes(BriefOrder order, int executors, SimDuration leastForVerifiers)
+    public RollingTimes(RunbookRequest order, int executors, SimDuration leastForVerifiers)
     {
         (this.executors, this.leastForVerifiers) = (executors, Minutes(leastForVerifiers));
         restart = Minutes(new RestartTimes(order).CaughtUp(RestartTimes.UsualDowntime));
@@ -49,7 +49,7 @@ internal sealed class RollingTimes
 
     /// <summary>The collections that the load yields, but at most one per block. That holds for mainnet's single
     /// cluster, whatever the profile has, and too low a rate only lengthens the soak.</summary>
-    private static double CollectionsPerSecond(BriefOrder order) =>
+    private static double CollectionsPerSecond(RunbookRequest order) =>
         Math.Min(ScheduleEstimator.Collections(order.PipelineSpec), 1 / order.Lengths.ViewTime.TotalSeconds);
 
     private RollingPlan LongestIn(SimDuration window)

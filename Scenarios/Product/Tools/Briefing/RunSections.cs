@@ -9,7 +9,7 @@ namespace FlowSim.Scenarios.Briefing;
 
 /// <summary>The runbook's sections on the disruption, on diverged nodes and on the plan's variants.</summary>
 /// <param name="outcomes">The simulated scenarios' outcomes, the plan's first.</param>
-internal sealed class RunSections(BriefOrder order, IReadOnlyList<Outcome> outcomes)
+internal sealed class RunSections(RunbookRequest order, IReadOnlyList<RunbookResult> outcomes)
 {
     /// <summary>Whether time is compressed. Only stalls then have a real length, and delays do not.</summary>
     private readonly bool isCompressed = order.Factor > 1;
@@ -20,18 +20,18 @@ internal sealed class RunSections(BriefOrder order, IReadOnlyList<Outcome> outco
     public string UnderBugs => order.Playbook is not NodeByNode ? "" : string.Join(' ', outcomes
         .Where(one => one.Rehearsal.Name.EndsWith(NodeByNode.Bug, StringComparison.Ordinal)).Select(UnderBug));
 
-    private Outcome Planned => outcomes[0];
+    private RunbookResult Planned => outcomes[0];
 
-    private string UnderBug(Outcome outcome)
+    private string UnderBug(RunbookResult outcome)
     {
-        int harmed = outcome.Runs.Count(run => Outcome.HasHalted(run) || Harm.IncorrectSeal.IsIn(run));
+        int harmed = outcome.Runs.Count(run => RunbookResult.HasHalted(run) || Harm.IncorrectSeal.IsIn(run));
         string stopped = NodeByNode.TimesOf(order) is null ? ""
             : $" Operators stopped the rollout in {OfRuns(outcome.Stopped, outcome)}.";
         return $"{outcome.Rehearsal.If}, the network halted or sealed an incorrect result in "
             + $"{OfRuns(harmed, outcome)}.{stopped}";
     }
 
-    private static string OfRuns(int count, Outcome outcome) =>
+    private static string OfRuns(int count, RunbookResult outcome) =>
         FormattableString.Invariant($"{count} of {Words.Count(outcome.Runs.Count, "run")}");
 
     private SheetPart WrongBeforeDowngrade()
@@ -46,7 +46,7 @@ internal sealed class RunSections(BriefOrder order, IReadOnlyList<Outcome> outco
 
     private SheetPart Pause()
     {
-        Outcome[] choices = [.. outcomes.Where(outcome => outcome == Planned || outcome.Rehearsal.Choice.Length > 0)];
+        RunbookResult[] choices = [.. outcomes.Where(outcome => outcome == Planned || outcome.Rehearsal.Choice.Length > 0)];
         int n = Planned.Runs.Count;
         return new SheetPart("How long is the disruption?", string.Join(" ", choices.Select(Back))
             + (choices.Any(choice => choice.Stuck > 0 && Normal(choice).IsOver)
@@ -72,7 +72,7 @@ internal sealed class RunSections(BriefOrder order, IReadOnlyList<Outcome> outco
     }
 
     /// <summary>A sentence on how long execution is delayed and when the network is back to normal.</summary>
-    private static string Back(Outcome outcome)
+    private static string Back(RunbookResult outcome)
     {
         string condition = outcome.Rehearsal.Choice.Length > 0 ? $"{outcome.Rehearsal.Choice}, execution" : "Execution";
         return $"{condition} is delayed for {outcome.HalfText(DivergenceMetrics.ExecutionNormalAfter)}, and the "
@@ -88,11 +88,11 @@ internal sealed class RunSections(BriefOrder order, IReadOnlyList<Outcome> outco
     private SheetPart Wrong()
     {
         if (order.IsRollingDowngrade) return WrongBeforeDowngrade();
-        Outcome? where = outcomes.FirstOrDefault(outcome => outcome.Wrong.Count > 0);
+        RunbookResult? where = outcomes.FirstOrDefault(outcome => outcome.Wrong.Count > 0);
         string runs = Words.Count(Planned.Runs.Count, "run");
         string answer = where == Planned
             ? "Yes, even if all goes as planned: execution nodes diverged in "
-                + FormattableString.Invariant($"{Planned.Runs.Count(run => Outcome.WrongOf(run).Any())} of {runs}.")
+                + FormattableString.Invariant($"{Planned.Runs.Count(run => RunbookResult.WrongOf(run).Any())} of {runs}.")
             : Planned.Misjudged == 0 ? "No, if all goes as planned."
             : FormattableString.Invariant($"No execution node, if all goes as planned. In {Planned.Misjudged} of ")
                 + $"{runs} a verification node checked a chunk under the other version's rules and got an incorrect "
@@ -106,11 +106,11 @@ internal sealed class RunSections(BriefOrder order, IReadOnlyList<Outcome> outco
     }
 
     /// <summary>Describes which nodes diverged, for how many blocks, and what detected it.</summary>
-    private static string Story(Outcome outcome)
+    private static string Story(RunbookResult outcome)
     {
         string[] nodes = [.. outcome.Wrong.Select(start => start.Node).Distinct().Order(StringComparer.Ordinal)];
         // A diverged node that restarts with its diverged state counts only once.
-        ProcessStart[][] each = [.. outcome.Runs.SelectMany(run => Outcome.WrongOf(run)
+        ProcessStart[][] each = [.. outcome.Runs.SelectMany(run => RunbookResult.WrongOf(run)
             .GroupBy(start => start.Node).Select(node => node.ToArray()))];
         double blocks = Median.Of([.. each.Select(starts => starts.SelectMany(start => start.Wrong)
             .Sum(wrong => wrong.Last - wrong.First + 1.0))], "")!.Value;
@@ -139,11 +139,11 @@ internal sealed class RunSections(BriefOrder order, IReadOnlyList<Outcome> outco
     /// <summary>Tabulates the simulated variants of the plan, and names those with the largest impact.</summary>
     private SheetPart Hangs()
     {
-        Outcome[] others = [.. outcomes.Skip(1)];
-        Outcome[] stuck = [.. others.Where(other => Share(other) > Share(Planned))];
-        Outcome late = others.MaxBy(other => (!Normal(other).IsOver, Normal(other).Seconds))!;
+        RunbookResult[] others = [.. outcomes.Skip(1)];
+        RunbookResult[] stuck = [.. others.Where(other => Share(other) > Share(Planned))];
+        RunbookResult late = others.MaxBy(other => (!Normal(other).IsOver, Normal(other).Seconds))!;
         List<string> turns = [.. stuck.Select(one => $"{one.Rehearsal.If}, "
-            + (one.Runs.Where(Outcome.IsStuck).All(run => Cause.Of(run) is OutdatedNodes)
+            + (one.Runs.Where(RunbookResult.IsStuck).All(run => Cause.Of(run) is OutdatedNodes)
                 ? "the network still waits for stopped nodes at the end of "
                 : "finalization or sealing halts in ") + $"{HaltRisk.Runs(one.Halts)}.")];
         turns.AddRange(VariantSymptoms());
@@ -163,7 +163,7 @@ internal sealed class RunSections(BriefOrder order, IReadOnlyList<Outcome> outco
                 .. outcomes.Select(IReadOnlyList<string> (outcome) =>
                 [
                     outcome == Planned ? "As planned" : outcome.Rehearsal.If,
-                    FormattableString.Invariant($"{outcome.Runs.Count(Outcome.HasHalted)} of {outcome.Runs.Count}"),
+                    FormattableString.Invariant($"{outcome.Runs.Count(RunbookResult.HasHalted)} of {outcome.Runs.Count}"),
                     .. Delays(outcome),
                     FormattableString.Invariant($"{outcome.Wrong.Select(start => start.Node)
                         .Distinct().Count()}"),
@@ -186,7 +186,7 @@ internal sealed class RunSections(BriefOrder order, IReadOnlyList<Outcome> outco
     private IEnumerable<string> Overruns()
     {
         SimDuration planned = order.Plan.End;
-        foreach (Outcome variant in outcomes.Skip(1))
+        foreach (RunbookResult variant in outcomes.Skip(1))
         {
             if (variant.LongestRollout is not { } longest || longest.Value <= 1.25 * planned.TotalSeconds) continue;
             yield return $"{variant.Rehearsal.If}, the rollout can take {Words.Pause(longest.Value, longest.Bound)} "
@@ -199,18 +199,18 @@ internal sealed class RunSections(BriefOrder order, IReadOnlyList<Outcome> outco
     private string[] DelayHeadings => isCompressed ? ["Longest stall of sealing"]
         : ["Execution delayed for (median)", "Back to normal after (median)"];
 
-    private string[] Delays(Outcome outcome) => isCompressed ? [outcome.LongestSealingStall]
+    private string[] Delays(RunbookResult outcome) => isCompressed ? [outcome.LongestSealingStall]
         : [outcome.HalfText(DivergenceMetrics.ExecutionNormalAfter), BackAfter(outcome)];
 
-    private static string BackAfter(Outcome outcome) =>
+    private static string BackAfter(RunbookResult outcome) =>
         outcome.Normal is { } half ? Words.Pause(half.Value, half.Bound) : "";
 
-    private static double Share(Outcome outcome) => outcome.Stuck / (double)outcome.Runs.Count;
+    private static double Share(RunbookResult outcome) => outcome.Stuck / (double)outcome.Runs.Count;
 
     /// <summary>The median time until the network is back to normal. A censored value ranks as the longest.</summary>
-    private static (bool IsOver, double Seconds) Normal(Outcome outcome) =>
-        outcome.Normal is { } half ? (half.Bound == Bound.None, half.Value) : (true, 0);
+    private static (bool IsOver, double Seconds) Normal(RunbookResult outcome) =>
+        outcome.Normal is { } half ? (half.Bound == CensoringKind.None, half.Value) : (true, 0);
 
     private static bool IsLonger((bool IsOver, double Seconds) one, (bool IsOver, double Seconds) other) =>
-        one.IsOver == other.IsOver ? one.Seconds > other.Seconds + Layer.Tolerance.TotalSeconds : other.IsOver;
+        one.IsOver == other.IsOver ? one.Seconds > other.Seconds + StageProgress.Tolerance.TotalSeconds : other.IsOver;
 }

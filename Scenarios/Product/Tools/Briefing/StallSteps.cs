@@ -12,13 +12,13 @@ internal static class StallSteps
     public const string Comparing = "Compare the unsealed results";
     public const string NoTransactions = "Blocks are sealed, but new transactions are not.";
 
-    public static SheetPart[] Parts(BriefOrder order, IReadOnlyList<Outcome> outcomes) =>
+    public static SheetPart[] Parts(RunbookRequest order, IReadOnlyList<RunbookResult> outcomes) =>
     [
         new(Question, "Change no software until the coordinator has chosen a repair.")
         {
             Steps =
             [
-                new("Report", Who.All, "Send each node's output to the coordinator, and say which are restarting. "
+                new("Report", Actor.All, "Send each node's output to the coordinator, and say which are restarting. "
                         + $"From a verification node's log, add the lines with {NodeScripts.FaultLines}.",
                     NodeScripts.State, "In a stall, execution nodes add their first unsealed and their newest result.",
                     "If the node has exited or lacks --admin-addr, send the end of its log."),
@@ -59,7 +59,7 @@ internal static class StallSteps
 
     /// <summary>The row for a version on which consensus nodes do not vote; none unless the plan installs one.
     /// </summary>
-    private static IEnumerable<string[]> NotVoting(BriefOrder order)
+    private static IEnumerable<string[]> NotVoting(RunbookRequest order)
     {
         if (order.Plan.Restarting(Role.Consensus).Count == 0) yield break;
         string before = Before(order);
@@ -75,7 +75,7 @@ internal static class StallSteps
 
     /// <summary>The row for a version that loses transactions before they reach a block; none unless the plan restarts
     /// a role on their way.</summary>
-    private static IEnumerable<string[]> NotCollecting(BriefOrder order)
+    private static IEnumerable<string[]> NotCollecting(RunbookRequest order)
     {
         Role[] roles = [.. ((Role[])[Role.Access, Role.Collection, Role.Consensus])
             .Where(role => order.Plan.Restarting(role).Count > 0)];
@@ -95,5 +95,5 @@ internal static class StallSteps
     }
 
     /// <summary>The version to which a rollout's nodes return.</summary>
-    private static string Before(BriefOrder order) => order.Plan.IsDowngrade ? order.Plan.Abandoned : order.AfterRepair;
+    private static string Before(RunbookRequest order) => order.Plan.IsDowngrade ? order.Plan.Abandoned : order.AfterRepair;
 }

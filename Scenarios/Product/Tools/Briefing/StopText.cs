@@ -21,10 +21,10 @@ internal static class StopText
         : Invariant($" A node with a beacon key stops only if {rule.LeastKeyHolders} others with one keep running.");
 
     /// <summary>What opens a runbook if a step stops a node that its role cannot spare; otherwise empty.</summary>
-    public static string Warning(BriefOrder order) => RestartWarning(order) + BackupWarning(order);
+    public static string Warning(RunbookRequest order) => RestartWarning(order) + BackupWarning(order);
 
     /// <summary>The cost of the stops that only a repair makes; empty if their roles can spare a node.</summary>
-    public static IEnumerable<(string Name, string Text)> OfRepairs(BriefOrder order)
+    public static IEnumerable<(string Name, string Text)> OfRepairs(RunbookRequest order)
     {
         if (!order.HasNodeSteps) yield break;
         IEnumerable<Role> told = Restarting(order).Concat(Copied(order)).Select(needed => needed.Key);
@@ -54,28 +54,28 @@ internal static class StopText
                 + "stop.";
     }
 
-    private static string RestartWarning(BriefOrder order)
+    private static string RestartWarning(RunbookRequest order)
     {
         string[] reasons = [.. Restarting(order).Select(needed => WhyNeeded(needed, order, "It"))];
         return reasons.Length == 0 ? ""
             : $"Warning: even one restart at a time can stall this network. {string.Join(' ', reasons)} ";
     }
 
-    private static string BackupWarning(BriefOrder order) => string.Concat(Copied(order).Select(needed =>
+    private static string BackupWarning(RunbookRequest order) => string.Concat(Copied(order).Select(needed =>
         $"Warning: during each {NodesFormat.NameOf(needed.Key)} node's backup, {Cost(needed.Key)} until the node has "
             + $"copied its data, restarted and caught up. {WhyNeeded(needed, order, "The network")} The expected "
             + "downtime leaves the backups out, so add at least the time of each copy. "));
 
     /// <summary>The nodes that the plan restarts, although they cannot be spared. At an HCU's height, nodes restart
     /// together by design, and the simulation gives that cost.</summary>
-    private static IEnumerable<IGrouping<Role, NodeSpec>> Restarting(BriefOrder order) => Needed(order, order.Plan.Steps
+    private static IEnumerable<IGrouping<Role, NodeSpec>> Restarting(RunbookRequest order) => Needed(order, order.Plan.Steps
         .Where(step => step.Kind is StepKind.Restart or StepKind.Revert)
         .Where(step => order.Playbook is not ByHeight || step.Batches.Count > 0).SelectMany(step => step.Nodes));
 
-    private static IEnumerable<IGrouping<Role, NodeSpec>> Copied(BriefOrder order) =>
+    private static IEnumerable<IGrouping<Role, NodeSpec>> Copied(RunbookRequest order) =>
         Needed(order, CommonSteps.BacksUp(order) ? BackedUp.SelectMany(order.Inventory.Of) : []);
 
-    private static IEnumerable<IGrouping<Role, NodeSpec>> Needed(BriefOrder order, IEnumerable<NodeSpec> nodes)
+    private static IEnumerable<IGrouping<Role, NodeSpec>> Needed(RunbookRequest order, IEnumerable<NodeSpec> nodes)
     {
         RestartRule rule = order.RestartRule;
         return nodes.Where(node => !rule.CanSpare(node)).GroupBy(node => node.Role);
@@ -90,7 +90,7 @@ internal static class StopText
     };
 
     /// <param name="network">How the sentence names the network.</param>
-    private static string WhyNeeded(IGrouping<Role, NodeSpec> needed, BriefOrder order, string network)
+    private static string WhyNeeded(IGrouping<Role, NodeSpec> needed, RunbookRequest order, string network)
     {
         Role role = needed.Key;
         (int count, int least) = (order.RestartRule.Count(role), RestartRule.LeastNodes(role));

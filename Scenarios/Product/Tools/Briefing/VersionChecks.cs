@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Briefing;
 internal static class VersionChecks
 {
     /// <summary>The applicable checks, most urgent first.</summary>
-    public static IEnumerable<(string Name, string Text)> Of(BriefOrder order, FleetSchedule plan)
+    public static IEnumerable<(string Name, string Text)> Of(RunbookRequest order, FleetSchedule plan)
     {
         Inventory inventory = plan.Inventory;
         if (Reverting(Role.Execution) is { Length: > 0 } early)

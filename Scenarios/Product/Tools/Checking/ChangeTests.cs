@@ -16,7 +16,7 @@ internal sealed class ChangeTests
     private const string Baseline = "baseline";
     private const string Tonight = "tonight";
 
-    private readonly MovedFigure[] judged, divergedRuns;
+    private readonly ChangedMetric[] judged, divergedRuns;
 
     /// <summary>Tests the metrics of all changed sets.</summary>
     /// <param name="runs">The runs, compared with the baseline.</param>
@@ -25,7 +25,7 @@ internal sealed class ChangeTests
     {
         Pairs[] pairs = [.. ChangedSets(runs).SelectMany(set => PairsOf(set, criteria[set[0].Key.Scenario]))
             .OrderByDescending(one => one.IsPrimary)];
-        Family family = new([.. pairs.Select(one => (Differences[])[one.Differences])],
+        HypothesisFamily family = new([.. pairs.Select(one => (Differences[])[one.Differences])],
             pairs.Count(one => one.IsPrimary));
         divergedRuns = DivergedRuns(runs, criteria);
         judged = [.. pairs.Where(one => one.IsBeyondMargin)
@@ -34,7 +34,7 @@ internal sealed class ChangeTests
         Moved =
         [
             .. judged.Where(one => places.ContainsKey(one.Metric)).OrderByDescending(one => one.IsPrimary)
-                .ThenByDescending(one => (one.Claim is Claim.Worse, one.IsLikelyLoss))
+                .ThenByDescending(one => (one.Claim is VerdictKind.Worse, one.IsLikelyLoss))
                 .ThenBy(one => PlaceOf(one.Claim))
                 .ThenByDescending(one => one.Metric.IsOfWindow)
                 .ThenByDescending(one => one.Metric.IsHeadline)
@@ -43,7 +43,7 @@ internal sealed class ChangeTests
     }
 
     /// <summary>The metrics that changed by more than their margin, in the order of reports.</summary>
-    public IReadOnlyList<MovedFigure> Moved { get; }
+    public IReadOnlyList<ChangedMetric> Moved { get; }
 
     /// <summary>
     /// For each parameter set with a changed run, the runs that are in both the baseline and the scenario file.
@@ -53,22 +53,22 @@ internal sealed class ChangeTests
         .Where(set => set.Any(run => !run.IsUnchanged)).Select(set => set.ToArray());
 
     /// <summary>A metric's paired test in the given run's set; null if the change is within the margin.</summary>
-    public MovedFigure? Find(RunKey run, MetricDefinition metric) =>
+    public ChangedMetric? Find(RunKey run, MetricDefinition metric) =>
         Find(judged, run, metric) ?? Find(divergedRuns, run, metric);
 
-    public static int PlaceOf(Claim claim) => claim switch
+    public static int PlaceOf(VerdictKind claim) => claim switch
     {
-        Claim.Worse => 0,
-        Claim.Differs => 1,
-        Claim.Better => 2,
-        Claim.Undecided or Claim.Incomplete or Claim.NotMeasured or Claim.Identical or Claim.Equivalent => 3,
+        VerdictKind.Worse => 0,
+        VerdictKind.Differs => 1,
+        VerdictKind.Better => 2,
+        VerdictKind.Undecided or VerdictKind.Incomplete or VerdictKind.NotMeasured or VerdictKind.Identical or VerdictKind.Equivalent => 3,
         _ => throw new InvalidOperationException($"{claim} has no place"),
     };
 
-    private static MovedFigure? Find(MovedFigure[] tests, RunKey run, MetricDefinition metric) =>
+    private static ChangedMetric? Find(ChangedMetric[] tests, RunKey run, MetricDefinition metric) =>
         Array.Find(tests, one => (one.Scenario, one.Set, one.Metric) == (run.Scenario, run.Set, metric));
 
-    private static MovedFigure[] DivergedRuns(
+    private static ChangedMetric[] DivergedRuns(
         IReadOnlyList<ComparedRun> runs, IReadOnlyDictionary<string, Criteria> criteria)
     {
         MetricDefinition share = RateMetrics.DivergedRun;
@@ -81,26 +81,26 @@ internal sealed class ChangeTests
                where paired is not null
                select paired with { IsPrimary = own.IsPrimary(share.Name) },
         ];
-        Family family = new([[.. pairs.Select(one => one.Differences)]], decisive: 1);
+        HypothesisFamily family = new([[.. pairs.Select(one => one.Differences)]], decisive: 1);
         return [.. pairs.Where(one => one.IsBeyondMargin).Select(one => one.Judge(family))];
     }
 
     /// <param name="completed">Adds a derived metric to one side of a pair.</param>
-    private static (SetOfRuns Before, SetOfRuns Now) Sides(
-        ComparedRun[] set, Func<RunLine, ComparedRun, RunLine> completed)
+    private static (SetSample Before, SetSample Now) Sides(
+        ComparedRun[] set, Func<BaselineRun, ComparedRun, BaselineRun> completed)
     {
         return (Side(Baseline, run => run.Before!), Side(Tonight, run => run.Now!));
 
         // Give both sides the same run key, so that a renamed run stays paired with its baseline run.
-        SetOfRuns Side(string name, Func<ComparedRun, RunLine> line) => new(name, [.. set.Select(run =>
+        SetSample Side(string name, Func<ComparedRun, BaselineRun> line) => new(name, [.. set.Select(run =>
             completed(line(run), run).As(name) with { Key = run.Key with { Set = name } })]);
     }
 
     private static IEnumerable<Pairs> PairsOf(ComparedRun[] set, Criteria criteria)
     {
-        (SetOfRuns before, SetOfRuns now) = Sides(set, SafetyMeasure.WithHalt);
-        int longer = Pairs.Of(set[0].Key, before, now, Standstill.Tells, criteria, 0) is { Differences: var waits }
-            ? Standstill.Longer(waits)
+        (SetSample before, SetSample now) = Sides(set, SafetyMeasure.WithHalt);
+        int longer = Pairs.Of(set[0].Key, before, now, StallGuard.Tells, criteria, 0) is { Differences: var waits }
+            ? StallGuard.Longer(waits)
             : 0;
         Pairs[] pairs = [.. MetricCatalogue.WithPeriods.Append(SafetyMeasure.HaltedAtEnd)
             .Where(metric => metric != HealthObserver.Symptoms
@@ -136,10 +136,10 @@ internal sealed class ChangeTests
             || Math.Abs(Differences.Typical!.Value) > (Differences.Margin ?? 0);
 
         public static Pairs? Of(
-            RunKey set, SetOfRuns before, SetOfRuns now, MetricDefinition metric, Criteria criteria, int longer)
+            RunKey set, SetSample before, SetSample now, MetricDefinition metric, Criteria criteria, int longer)
         {
-            if (SetFigure.Of(before, metric) is not { Estimate: { } was } then
-                || SetFigure.Of(now, metric) is not { Estimate: { } value } current) return null;
+            if (SetEstimate.Of(before, metric) is not { Estimate: { } was } then
+                || SetEstimate.Of(now, metric) is not { Estimate: { } value } current) return null;
             Criterion criterion = criteria.Of(metric);
             var differences = Differences.Of(
                 now, before, before.CommonSeeds(now), metric, criterion.Margin.InUnit(was.Value));
@@ -151,13 +151,13 @@ internal sealed class ChangeTests
                 };
         }
 
-        public MovedFigure Judge(Family family)
+        public ChangedMetric Judge(HypothesisFamily family)
         {
-            (Claim claim, int? seeds) = Differences.Unpaired > 0
-                ? (Claim.Incomplete, null)
+            (VerdictKind claim, int? seeds) = Differences.Unpaired > 0
+                ? (VerdictKind.Incomplete, null)
                 : family.Verdict(Differences, Criterion);
-            return new MovedFigure(Key.Scenario, Key.Set, Metric, Before, Now, Differences.Typical!,
-                Differences.Margin, Standstill.Reserved(claim, Metric, Longer),
+            return new ChangedMetric(Key.Scenario, Key.Set, Metric, Before, Now, Differences.Typical!,
+                Differences.Margin, StallGuard.Reserved(claim, Metric, Longer),
                 seeds is { } all ? Math.Max(1, all - Differences.Sample!.N - Differences.EmptySeeds) : null)
             { IsPrimary = IsPrimary, Absolute = Absolute };
         }

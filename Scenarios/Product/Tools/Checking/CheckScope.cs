@@ -10,7 +10,7 @@ internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> 
 {
     public const string Mark = "tags: ";
 
-    private readonly ILookup<string, RunLine> accepted = baseline.Runs.ToLookup(run => run.Key.Origin.InFile);
+    private readonly ILookup<string, BaselineRun> accepted = baseline.Runs.ToLookup(run => run.Key.Origin.InFile);
 
     private readonly ILookup<string, PlannedRun> planned = plan.ToLookup(run => run.Scenario.NameInFile);
 
@@ -23,7 +23,7 @@ internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> 
     public static string Line(PlannedRun run) => Line(run.Scenario.Tags);
 
     /// <summary>The tags with which a run was accepted; null if they are not stored.</summary>
-    public static string[]? TagsOf(RunLine run) => run.Plan.FirstOrDefault(IsTags)?[Mark.Length..].Trim('[', ']')
+    public static string[]? TagsOf(BaselineRun run) => run.Plan.FirstOrDefault(IsTags)?[Mark.Length..].Trim('[', ']')
         .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Whether the accepted runs of a scenario or model variant must still be among the checked ones.
@@ -57,7 +57,7 @@ internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> 
     /// <summary>Notes on the checked scenarios whose tags differ from the accepted ones.</summary>
     public IEnumerable<string> Notes()
     {
-        foreach (IGrouping<string, RunLine> runs in accepted.Where(runs => Includes(runs.Key)))
+        foreach (IGrouping<string, BaselineRun> runs in accepted.Where(runs => Includes(runs.Key)))
         {
             if (Successor(runs.Key)?.Scenario is not { } now || !selection.IsTagged(now)) continue;
             if (HadTag(runs.Key) is not true && Tag is not null)
@@ -69,13 +69,13 @@ internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> 
         }
     }
 
-    private static string NameInFile(string scenario) => OtherWorlds.Parts(scenario).Scenario;
+    private static string NameInFile(string scenario) => ScenarioVariants.Parts(scenario).Scenario;
 
     private static bool IsTags(string line) => line.StartsWith(Mark, StringComparison.Ordinal);
 
     private static string Line(IEnumerable<string> tags) => $"{Mark}[{string.Join(", ", tags)}]";
 
-    private static RunLine Without(RunLine run, string tag) => run with
+    private static BaselineRun Without(BaselineRun run, string tag) => run with
     {
         Plan = [.. run.Plan.Select(line =>
             IsTags(line) ? Line(TagsOf(run)!.Except([tag])) : line)],

@@ -32,7 +32,7 @@ internal sealed record CountedWindow(string Period, int Executors, int Verifiers
     }
 
     /// <summary>Parses a run's stored window; null without an upgrade, or if it is not stored.</summary>
-    public static CountedWindow? Of(RunLine run) =>
+    public static CountedWindow? Of(BaselineRun run) =>
         run.Plan.Select(line => Form.Match(line)).FirstOrDefault(match => match.Success) is { Groups: var parts }
             ? new CountedWindow(parts[1].Value, int.Parse(parts[2].ValueSpan, CultureInfo.InvariantCulture),
                 int.Parse(parts[3].ValueSpan, CultureInfo.InvariantCulture))

@@ -12,18 +12,18 @@ internal static class DivergedRun
     private static readonly string Name = RateMetrics.DivergedRun.Name;
 
     /// <summary>Adds the metric to one side of a comparison, measured in the same way on both.</summary>
-    public static RunLine AddedTo(RunLine run, ComparedRun pair)
+    public static BaselineRun AddedTo(BaselineRun run, ComparedRun pair)
     {
         bool isStored = pair.Before?.CountOf(Name) is not null && pair.Now?.CountOf(Name) is not null;
         if (isStored || CountOf(run, pair) is not { } count) return run;
-        Dictionary<string, Bounded> figures = new(run.Figures) { [Name] = count.Events };
+        Dictionary<string, CensoredValue> figures = new(run.Figures) { [Name] = count.Events };
         Dictionary<string, RateCount> counts = new(run.Counts?.AsEnumerable() ?? []) { [Name] = count };
         return run with { Figures = figures, Counts = counts };
     }
 
-    private static RateCount? CountOf(RunLine run, ComparedRun pair)
+    private static RateCount? CountOf(BaselineRun run, ComparedRun pair)
     {
-        if (!run.Figures.TryGetValue(WindowMetrics.Diverged.Name, out Bounded executors)) return null;
+        if (!run.Figures.TryGetValue(WindowMetrics.Diverged.Name, out CensoredValue executors)) return null;
         if (executors.Value + ValueOf(WindowMetrics.Verifiers) > 0) return new RateCount(1, 1, 0);
 
         // The nodes of other roles are counted only over the whole run.

@@ -125,8 +125,8 @@ internal sealed partial class HistoryFolder(string folder)
             all.All(one => one is not null && isValid(one)) && all.DistinctBy(key).Count() == all.Count;
 
         static bool AreNumbers(IReadOnlyDictionary<string, string> values) => values.All(one =>
-            one.Value is { } word && (CountWord.RateOf(one.Key) is not null ? CountWord.Parse(word) is not null
-                : FigureWord.Parse(word) is { } number && double.IsFinite(number.Value)));
+            one.Value is { } word && (CountToken.RateOf(one.Key) is not null ? CountToken.Parse(word) is not null
+                : MetricToken.Parse(word) is { } number && double.IsFinite(number.Value)));
     }
 
     /// <summary>Renames a damaged file and returns its new name.</summary>

@@ -20,7 +20,7 @@ internal sealed record HostChange(string Rules, bool IsCertain)
 
     /// <summary>The change between two results of a run; null for none.</summary>
     /// <param name="mayBeEdited">Whether an edit of the scenario explains different inputs.</param>
-    public static HostChange? Between(RunLine? before, RunLine now, bool mayBeEdited)
+    public static HostChange? Between(BaselineRun? before, BaselineRun now, bool mayBeEdited)
     {
         if (before is null || now.Planned is not { } run || WordsOf(now) is not [var build, .. var rules]) return null;
         HostChange change = new(OwnRules.Text(OwnRules.Of(run)), IsCertain: false);
@@ -35,6 +35,6 @@ internal sealed record HostChange(string Rules, bool IsCertain)
         static string NameOf(string rule) => rule.Split('=')[0];
     }
 
-    private static string[]? WordsOf(RunLine run) =>
+    private static string[]? WordsOf(BaselineRun run) =>
         run.Plan.FirstOrDefault(line => line.StartsWith(Mark, StringComparison.Ordinal))?[Mark.Length..].Split(' ');
 }

@@ -20,7 +20,7 @@ internal static class ReversalKey
         return $"{scenario}: {answer.Question.Text}: {answer.Assumed.VerdictName} {string.Join("; it ", turns)}";
     }
 
-    private static string SoFar(VariedAnswer answer, AnswerThere there)
+    private static string SoFar(VariedAnswer answer, VariantAnswer there)
     {
         if (there is not { Figure: { } figure, Mean: { } mean }) return there.VerdictName;
         string unit = answer.Question.Metric.Unit;
@@ -30,7 +30,7 @@ internal static class ReversalKey
             : $"{answer.Format(figure)} {unit} so far";
     }
 
-    private static string Named(IReadOnlyList<AnswerThere> variants, Func<AnswerThere, string> name) =>
+    private static string Named(IReadOnlyList<VariantAnswer> variants, Func<VariantAnswer, string> name) =>
         string.Join(", ", variants.Take(MostNamed).Select(name))
         + (variants.Count > MostNamed ? FormattableString.Invariant($" and {variants.Count - MostNamed} more") : "");
 }

@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Checking;
 /// <summary>A count of halts, incorrect seals or diverged nodes that a baseline can hold.</summary>
 /// <param name="Noun">What is counted.</param>
 /// <param name="Among">The denominator in one run if the metric is a fraction; null if it is a count.</param>
-internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<RunLine, int?>? Among)
+internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<BaselineRun, int?>? Among)
 {
     /// <summary>
     /// A metric that is 1 if a halt lasted to the end of a run. Baselines without window metrics have it too.
@@ -47,12 +47,12 @@ internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<
     ];
 
     /// <summary>Adds <see cref="HaltedAtEnd"/> to one side of a comparison, measured in the same way on both.</summary>
-    public static RunLine WithHalt(RunLine run, ComparedRun pair)
+    public static BaselineRun WithHalt(BaselineRun run, ComparedRun pair)
     {
         bool? isHalted = pair.Before?.EndsHalted is null ? BaselineMigration.InferHalt(run) : run.EndsHalted;
         return isHalted is null ? run : run with
         {
-            Figures = new Dictionary<string, Bounded>(run.Figures)
+            Figures = new Dictionary<string, CensoredValue>(run.Figures)
             {
                 [HaltedAtEnd.Name] = isHalted.Value ? 1 : 0,
             },
@@ -60,8 +60,8 @@ internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<
     }
 
     /// <summary>The count in one run; null if the run lacks the metric, or a halt hid what it counts.</summary>
-    public SafetyTally? In(RunLine run) => !run.Figures.TryGetValue(Metric.Name, out Bounded value) ? null
-        : value is { Value: 0, Bound: not Bound.None } && UnobservedZeros.Concern(Metric.Name) ? null
+    public SafetyTally? In(BaselineRun run) => !run.Figures.TryGetValue(Metric.Name, out CensoredValue value) ? null
+        : value is { Value: 0, Bound: not CensoringKind.None } && UnobservedZeros.Concern(Metric.Name) ? null
         : Among is null ? new SafetyTally((int)value.Value, null)
         : Among(run) is { } among ? new SafetyTally((int)Math.Round(value.Value * among), among)
         : null;
@@ -86,7 +86,7 @@ internal readonly record struct SafetyTally(int Count, int? Of)
 internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTally Before, SafetyTally Now)
 {
     /// <summary>The paired test; null if the change is within the margin or was not tested.</summary>
-    public MovedFigure? Test { get; init; }
+    public ChangedMetric? Test { get; init; }
 
     /// <summary>
     /// Whether the seeds are the stratified sample of a <c>rare-cause</c> study, which invalidates the test.
@@ -95,7 +95,7 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
 
     public bool IsRise => Now.Rate > Before.Rate;
 
-    public bool IsSignificant => Test?.Claim is Claim.Worse or Claim.Better;
+    public bool IsSignificant => Test?.Claim is VerdictKind.Worse or VerdictKind.Better;
 
     public string Significance => Test switch
     {
@@ -120,7 +120,7 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
     private bool CountsDivergedNodes =>
         Measure.Metric == WindowMetrics.Diverged || Measure.Metric == WindowMetrics.Verifiers;
 
-    private Claim Direction => IsRise ? Claim.Worse : Claim.Better;
+    private VerdictKind Direction => IsRise ? VerdictKind.Worse : VerdictKind.Better;
 
     /// <summary>All safety changes: rises before falls, then by severity, then the largest first.</summary>
     /// <param name="runs">The runs, compared with the baseline.</param>
@@ -153,8 +153,8 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
     {
         // Without an upgrade, a disallowed halt is already reported as a failure of its run, so do not report it twice.
         if (set.All(run => CountedWindow.Of(run.Now!) is null)
-            && set.Any(run => run.Now!.Is(WrongRun.ChainStopped) || run.Before!.Is(WrongRun.ChainStopped))) yield break;
-        (RunLine Before, RunLine Now)[] pairs =
+            && set.Any(run => run.Now!.Is(RunFailureCode.ChainStopped) || run.Before!.Is(RunFailureCode.ChainStopped))) yield break;
+        (BaselineRun Before, BaselineRun Now)[] pairs =
             [.. set.Select(run => (Completed(run.Before!, run), Completed(run.Now!, run)))];
         foreach ((SafetyMeasure[] inWindow, SafetyMeasure[] inRun) in SafetyMeasure.Concerns)
         {
@@ -164,7 +164,7 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
                 && !changes.Any(one => one.IsRise == whole.IsRise)) yield return whole;
         }
 
-        static RunLine Completed(RunLine run, ComparedRun pair) =>
+        static BaselineRun Completed(BaselineRun run, ComparedRun pair) =>
             DivergedRun.AddedTo(SafetyMeasure.WithHalt(run, pair), pair);
 
         static bool Differs(SafetyChange one) => one.Before.Rate != one.Now.Rate;

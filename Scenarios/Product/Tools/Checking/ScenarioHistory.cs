@@ -105,7 +105,7 @@ internal sealed class ScenarioHistory
                 sets.Length <= MostSets ? Name : $"{Name}, {some[0]}{(some.Length > 1 ? $" to {some[^1]}" : "")}",
                 metric, some,
                 [
-                    .. shown.Select((one, i) => new HistoryNight(one.Check.Night, i == 0 ? null : ChangeBefore(i),
+                    .. shown.Select((one, i) => new HistoryPoint(one.Check.Night, i == 0 ? null : ChangeBefore(i),
                         [.. places.Index().SelectMany(place => Marks(metric, place.Index, one.Sets[place.Item]))])),
                 ])
             where chart.Nights.Any(night => night.Marks.Count > 0)
@@ -154,15 +154,15 @@ internal sealed class ScenarioHistory
         if (set is null) yield break;
         if (Find(set.Stored.Values) is { } own) yield return HistoryMark.Of(metric, place, own, [], "");
         IReadOnlyList<HistoryEntry.Run> newSeeds = past.RunsOnItsDate(set);
-        Bounded[] runs = [.. newSeeds.Select(run => Find(run.Values)).OfType<Bounded>()];
-        Bounded? all = !RateMetrics.Has(metric.Name) ? HistoryEntry.Centre(metric, runs)
+        CensoredValue[] runs = [.. newSeeds.Select(run => Find(run.Values)).OfType<CensoredValue>()];
+        CensoredValue? all = !RateMetrics.Has(metric.Name) ? HistoryEntry.Centre(metric, runs)
             : HistoryEntry.Pooled(newSeeds.Select(run =>
-                CountWord.Parse(run.Values.GetValueOrDefault(metric.Name + CountWord.Suffix, FigureWord.None))));
+                CountToken.Parse(run.Values.GetValueOrDefault(metric.Name + CountToken.Suffix, MetricToken.None))));
         if (runs.Length > 0 && all is { } centre)
             yield return HistoryMark.Of(metric, place, centre, runs, NewSeedText.Events(newSeeds));
 
-        Bounded? Find(IReadOnlyDictionary<string, string> values) =>
-            values.TryGetValue(metric.Name, out string? word) ? FigureWord.Parse(word) : null;
+        CensoredValue? Find(IReadOnlyDictionary<string, string> values) =>
+            values.TryGetValue(metric.Name, out string? word) ? MetricToken.Parse(word) : null;
     }
 }
 

@@ -19,7 +19,7 @@ internal sealed class InputSensitivity
     private InputSensitivity(ScenarioFile file, Scenario scenario, StudySource source)
     {
         this.scenario = scenario;
-        Closure files = Closure.Unpack(source.Files);
+        SourceFiles files = SourceFiles.Unpack(source.Files);
         IReadOnlyList<Assumption> all = StudyInputs.Of(source.Text, source.Profile, files);
         Unused = [.. all.Where(input => input.Instead.Count == 0).Select(input => input.Name.Text)];
         double[]? assumed = IsDecidedByDivergence ? SharesIn(scenario) : null;
@@ -78,7 +78,7 @@ internal sealed class InputSensitivity
     {
         Scenario = scenario.Name,
         Question = scenario.Question,
-        Premises = ScenarioPremises.Of(scenario, conditions: [], release: []),
+        Premises = ScenarioAssumptions.Of(scenario, conditions: [], release: []),
         Nodes = scenario.Nodes.Count,
         Seeds = 0,
         Runs = 0,
@@ -127,8 +127,8 @@ internal sealed class InputSensitivity
         where reversal.Verdict != reversal.Assumed
         select reversal;
 
-    private Claim Verdict(double[] shares, int arm) =>
+    private VerdictKind Verdict(double[] shares, int arm) =>
         Math.Abs(shares[arm] - shares[0]) <= scenario.Criteria.Of(WindowMetrics.Diverged).Margin.InUnit(shares[0])
-            ? Claim.Equivalent
-            : shares[arm] < shares[0] ? Claim.Better : Claim.Worse;
+            ? VerdictKind.Equivalent
+            : shares[arm] < shares[0] ? VerdictKind.Better : VerdictKind.Worse;
 }

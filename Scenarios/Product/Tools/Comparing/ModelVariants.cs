@@ -24,12 +24,12 @@ internal sealed class ModelVariants
         alternatives.RemoveAll(variant => Unfit.Contains(variant.Name));
         ScenarioFile varied = file.With(scenario, Names);
         ILookup<string, string> runs = Plan.Of(varied).ToLookup(run => run.Scenario.Name, run => run.Id);
-        bool IsSame(string name) => runs[OtherWorlds.NameIn(scenario.Name, name)].SequenceEqual(runs[scenario.Name]);
+        bool IsSame(string name) => runs[ScenarioVariants.NameIn(scenario.Name, name)].SequenceEqual(runs[scenario.Name]);
         NotVaried = [.. alternatives.GroupBy(variant => variant.Assumption, variant => variant.Name)
             .Where(variants => variants.All(IsSame)).Select(variants => variants.Key), .. Unfit];
         // A variant that the sets cancel needs no runs, but must be reported as not tested.
         alternatives.RemoveAll(variant => IsSame(variant.Name) && !varied.Scenarios.Any(one =>
-            one.Cancelled.Count > 0 && one.Name.Equals(OtherWorlds.NameIn(scenario.Name, variant.Name), Ordinal)));
+            one.Cancelled.Count > 0 && one.Name.Equals(ScenarioVariants.NameIn(scenario.Name, variant.Name), Ordinal)));
     }
 
     /// <summary>
@@ -89,7 +89,7 @@ internal sealed class ModelVariants
     public static IEnumerable<(string Name, string Assumption, string Instead)> Of(IEnumerable<Assumption> assumed) =>
         from one in assumed
         from other in one.Instead
-        select (OtherWorlds.NameOf((one.Name.Text, other.Name.Text)), one.Name.Text, other.Name.Text);
+        select (ScenarioVariants.NameOf((one.Name.Text, other.Name.Text)), one.Name.Text, other.Name.Text);
 
     /// <summary>Prints the number and estimated duration of the uncached runs, variants included.</summary>
     public static void TellCost(PlannedRun[] runs, Batch batch, RunOptions options, TextWriter output)
@@ -157,9 +157,9 @@ internal sealed class ModelVariants
         foreach (VariedAnswer answer in study.Answers)
         {
             string of = study.Answers.Count == 1 ? "" : $" {answer.Question.Metric.Name} of {answer.Question.Text}";
-            foreach ((string end, IReadOnlyList<AnswerThere> otherwise) in answer.Extremes)
+            foreach ((string end, IReadOnlyList<VariantAnswer> otherwise) in answer.Extremes)
             {
-                string name = OtherWorlds.NameOf(otherwise.Select(variant => (variant.Assumption, variant.Instead)));
+                string name = ScenarioVariants.NameOf(otherwise.Select(variant => (variant.Assumption, variant.Instead)));
                 if (Names.Contains(name)) continue;
                 alternatives.Add((name, VariedAnswer.Together, end + of));
                 combined.Add(new CombinedVariant(end + of, name.Split(',')));
@@ -168,7 +168,7 @@ internal sealed class ModelVariants
     }
 
     /// <summary>Builds the sensitivity study from the runs of all variants.</summary>
-    public SensitivityStudy StudyOf(OnRecord made) => SensitivityStudy.Of(made.Comparable,
+    public SensitivityStudy StudyOf(ScenarioRuns made) => SensitivityStudy.Of(made.Comparable,
     [
         .. from variant in alternatives
            from other in made.Others

@@ -72,12 +72,12 @@ internal sealed class CandidateModels(
             .Select(level => (SetOf(i, level), Values(i, level))))];
         ScenarioFile file = Written(options.File, sections, (Assumed, [(Set, Values(-1, 0))]), (Varied, variants));
         IReadOnlyList<Assumption> assumed = file.Scenarios[0].Assumed;
-        string VariantOf(int assumption, int choice) => OtherWorlds.NameOf(assumed.Index()
+        string VariantOf(int assumption, int choice) => ScenarioVariants.NameOf(assumed.Index()
             .Select(one => (one.Item, Candidate: one.Index == assumption ? choice : held.ElementAtOrDefault(one.Index)))
             .Where(one => one.Candidate > 0)
             .Select(one => (one.Item.Name.Text, one.Item.Instead[one.Candidate - 1].Name.Text)));
         string NameOf(string scenario, int assumption, int choice) =>
-            OtherWorlds.NameIn(scenario, VariantOf(assumption, choice) is { Length: > 0 } name ? name : null);
+            ScenarioVariants.NameIn(scenario, VariantOf(assumption, choice) is { Length: > 0 } name ? name : null);
         string[][] names = [.. assumed.Select((one, i) =>
             Enumerable.Range(0, one.Instead.Count + 1).Select(choice => NameOf(Assumed, i, choice)).ToArray())];
         string center = NameOf(Assumed, -1, 0), varied = NameOf(Varied, -1, 0);
@@ -122,7 +122,7 @@ internal sealed class CandidateModels(
         foreach (PlannedRun run in chosen)
             made.TryAdd((run.Scenario.Name, run.Set.Name), new Candidate(run.Set.Name, run.Scenario, []));
         if (!needsRuns) return (made, ExitCode.Ok);
-        foreach (OnRecord on in batch.Simulate(chosen, cancel))
+        foreach (ScenarioRuns on in batch.Simulate(chosen, cancel))
         {
             foreach (IGrouping<string, Measurement> set in on.Completed.GroupBy(
                 run => run.Run.Set.Name, run => run.Record.Measurement))
@@ -179,7 +179,7 @@ internal sealed class CandidateModels(
     /// The processing time that an assumption varies, with its median in each candidate model. Null unless all
     /// alternatives vary that one time and nothing else.
     /// </summary>
-    private static DoubtedCost? CostOf(Assumption assumption, YamlMapping sections)
+    private static UncertainProcessingTime? CostOf(Assumption assumption, YamlMapping sections)
     {
         YamlEntry?[] costs = [.. assumption.Instead.Select(other => other.World.Entries is
             [{ Key.Text: "processing", Value: YamlMapping { Entries: [var only] } }] ? only : null)];
@@ -188,7 +188,7 @@ internal sealed class CandidateModels(
             ?? sections.Find("calibration")?.Each.OfType<YamlMapping>()
                 .FirstOrDefault(one => YamlEdit.Is(one.Find("constant"), key))?.Find("cost");
         return now is null ? null
-            : new DoubtedCost([.. costs.Select(cost => cost!.Value).Prepend(now).Select(MedianOf)]);
+            : new UncertainProcessingTime([.. costs.Select(cost => cost!.Value).Prepend(now).Select(MedianOf)]);
     }
 
     private static double MedianOf(YamlNode cost) =>
@@ -217,7 +217,7 @@ internal sealed class CandidateModels(
 /// <param name="Held">The index of the choice that is held fixed while other assumptions vary.</param>
 /// <param name="Cost">The only processing time in which the choices differ; otherwise null.</param>
 internal sealed record UncertainAssumption(
-    string Name, string Because, IReadOnlyList<Candidate> Choices, int Held, DoubtedCost? Cost)
+    string Name, string Because, IReadOnlyList<Candidate> Choices, int Held, UncertainProcessingTime? Cost)
 {
     /// <summary>
     /// The unknown flag or controller gain that the choices vary; null if they vary a profile's assumption.
@@ -236,4 +236,4 @@ internal sealed record Candidate(string Name, Scenario Scenario, IReadOnlyList<M
 
 /// <summary>An unknown processing time. It may have any value between the simulated ones.</summary>
 /// <param name="Medians">Its median in each candidate model, in seconds.</param>
-internal sealed record DoubtedCost(IReadOnlyList<double> Medians);
+internal sealed record UncertainProcessingTime(IReadOnlyList<double> Medians);

@@ -151,7 +151,7 @@ internal sealed class Fit
 }
 
 /// <summary>The verdict on an assumption.</summary>
-internal enum Saying
+internal enum AssumptionVerdict
 {
     /// <summary>The assumption is confirmed: all alternatives are rejected.</summary>
     Settled,
@@ -175,7 +175,7 @@ internal sealed record Indication(UncertainAssumption Assumption, IReadOnlyList<
     /// <summary>The candidate models that the data reject.</summary>
     public IReadOnlyList<Candidate> Out => [.. Assumption.Choices.Where((_, i) => Against[i] > 1)];
 
-    public Saying Saying => Against[0] > 1 ? Saying.Contradicted : Left.Count == 1 ? Saying.Settled : Saying.Open;
+    public AssumptionVerdict Saying => Against[0] > 1 ? AssumptionVerdict.Contradicted : Left.Count == 1 ? AssumptionVerdict.Settled : AssumptionVerdict.Open;
 
     /// <summary>
     /// The index of this assumption's value in the next round's base model: the current value or, if that is rejected,

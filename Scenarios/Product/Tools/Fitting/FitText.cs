@@ -7,10 +7,10 @@ namespace FlowSim.Scenarios.Fitting;
 /// <summary>Renders the result of a fit for the terminal and as an HTML report.</summary>
 internal static class FitText
 {
-    private static readonly (Saying Saying, string Heading)[] Headings =
+    private static readonly (AssumptionVerdict Saying, string Heading)[] Headings =
     [
-        (Saying.Contradicted, "Contradicted assumptions"), (Saying.Settled, "Confirmed assumptions"),
-        (Saying.Open, "Open assumptions"),
+        (AssumptionVerdict.Contradicted, "Contradicted assumptions"), (AssumptionVerdict.Settled, "Confirmed assumptions"),
+        (AssumptionVerdict.Open, "Open assumptions"),
     ];
 
     /// <summary>The opening lines: view time, node count and lost views, all known without simulation.</summary>

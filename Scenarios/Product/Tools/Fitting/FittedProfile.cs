@@ -50,8 +50,8 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
             $"- parameters: {FitText.Parameters(result)}",
             .. Findings.Select(finding => $"- {finding.Assumption.Name}: " + finding.Saying switch
             {
-                Saying.Open => "open; see 'assumed'",
-                Saying.Settled => FitText.Answer(finding),
+                AssumptionVerdict.Open => "open; see 'assumed'",
+                AssumptionVerdict.Settled => FitText.Answer(finding),
                 _ => $"{FitText.Answer(finding)}; this profile uses "
                     + finding.Assumption.Choices[finding.InProfile].Name,
             }),
@@ -66,9 +66,9 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
         YamlScalar leaders = Yaml.Word(FormattableString.Invariant($"{known.Leaders}"));
         changed = Lay(changed, "nodes", Yaml.Mapping(("consensus", leaders)));
         changed = changed.With("epoch", Paced((YamlMapping)changed.Find("epoch")!));
-        if (parameters.Entries.Count > 0) changed = changed.With(WorldFormat.Parameters.Key, parameters);
+        if (parameters.Entries.Count > 0) changed = changed.With(ModelFormat.Parameters.Key, parameters);
         List<YamlNode> fitted = [.. changed.Find("calibration") is { } own ? own.Each : []];
-        foreach (Indication finding in Findings.Where(finding => finding.Saying == Saying.Contradicted))
+        foreach (Indication finding in Findings.Where(finding => finding.Saying == AssumptionVerdict.Contradicted))
         {
             foreach (YamlEntry part in SectionsOf(finding))
             {
@@ -122,7 +122,7 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
         : ((YamlMapping)((YamlList)((YamlList)from.Find("assumed")!).Items.Cast<YamlMapping>()
                 .First(one => Is(one.Find("name"), finding.Assumption.Name)).Find("instead")!)
                 .Items[finding.InProfile - 1])
-            .Entries.Where(entry => WorldFormat.Fields.Any(field => Is(entry.Key, field.Key)));
+            .Entries.Where(entry => ModelFormat.Fields.Any(field => Is(entry.Key, field.Key)));
 
     private YamlMapping Paced(YamlMapping epoch)
     {
@@ -133,7 +133,7 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
 
     private static YamlMapping Lay(YamlMapping profile, string key, YamlNode over)
     {
-        Shape shape = WorldFormat.Fields.First(field => field.Key == key).Shape;
+        YamlShape shape = ModelFormat.Fields.First(field => field.Key == key).Shape;
         return profile.With(key, profile.Find(key) is { } under ? shape.Merge(under, over) : over);
     }
 }

@@ -31,8 +31,8 @@ internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
     private int counted;
     private long line = 1;
     private long column = 1;
-    private Place foreignAt;
-    private Place? brokenAt;
+    private SourcePosition foreignAt;
+    private SourcePosition? brokenAt;
     private int recordsThen;
 
     public void Read()
@@ -113,7 +113,7 @@ internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
         }
     }
 
-    private Place Begin(int at)
+    private SourcePosition Begin(int at)
     {
         recordsThen = records.Count;
         return foreignAt = PlaceOf(at);
@@ -134,13 +134,13 @@ internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
     }
 
     /// <summary>The line and column of a buffered byte. Calls must be in ascending order.</summary>
-    private Place PlaceOf(int at)
+    private SourcePosition PlaceOf(int at)
     {
         ReadOnlySpan<byte> passed = buffer.AsSpan(counted, Math.Max(0, at - counted));
         int last = passed.LastIndexOf((byte)'\n');
         line += passed.Count((byte)'\n');
         column = last < 0 ? column + passed.Length : passed.Length - last;
         counted += passed.Length;
-        return new Place(file.Name, int.CreateSaturating(line), int.CreateSaturating(column));
+        return new SourcePosition(file.Name, int.CreateSaturating(line), int.CreateSaturating(column));
     }
 }

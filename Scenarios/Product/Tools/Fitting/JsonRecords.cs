@@ -39,7 +39,7 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
 
     /// <summary>Takes the reader's current token.</summary>
     /// <exception cref="ScenarioException">A header has a value that is not a number or not a time.</exception>
-    public void Take(ref Utf8JsonReader reader, Place at)
+    public void Take(ref Utf8JsonReader reader, SourcePosition at)
     {
         switch (reader.TokenType)
         {
@@ -65,7 +65,7 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
         (key, label) = (-1, null);
     }
 
-    private void TakeValue(ref Utf8JsonReader reader, Place at, Frame frame)
+    private void TakeValue(ref Utf8JsonReader reader, SourcePosition at, Frame frame)
     {
         if (label is not null) (frame.Labels ??= new(StringComparer.Ordinal))[label] = Text(ref reader);
         else if (key >= 0) frame.Values[key] = new YamlScalar(at, Text(ref reader).Trim(), IsQuoted: true);
@@ -184,7 +184,7 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
 
         public string? Name => Key < 0 ? null : Keys[Key];
 
-        public Place At { get; private set; }
+        public SourcePosition At { get; private set; }
 
         public int CountBefore { get; private set; }
 
@@ -209,7 +209,7 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
             }
         }
 
-        public void Reset(int key, Place at, int count)
+        public void Reset(int key, SourcePosition at, int count)
         {
             Array.Clear(Values);
             (Key, At, CountBefore, Items, IsEmptyResult, Labels, Samples) = (key, at, count, 0, false, null, null);

@@ -32,18 +32,18 @@ internal sealed record GivenParameters(
 
     private static IReadOnlyList<YamlEntry> FlagsOf(string text)
     {
-        YamlMapping flags = Format.Flags.Shape.Read(new YamlScalar(new Place("--flags", 1, 1), text, IsQuoted: true));
+        YamlMapping flags = Format.Flags.Shape.Read(new YamlScalar(new SourcePosition("--flags", 1, 1), text, IsQuoted: true));
         flags.RefuseDuplicates();
         return flags.Entries;
     }
 
     private static List<YamlEntry> GainsOf(string text)
     {
-        Place at = new("--gains", 1, 1);
+        SourcePosition at = new("--gains", 1, 1);
         List<YamlEntry> gains = [];
         foreach (string part in Regex.Split(Regex.Replace(text.Trim(), " *[=:] *", "="), "[,; ]+"))
         {
-            if (part.Split('=') is not [var written, var value] || Nearest.Same(written, GainNames) is not { } name
+            if (part.Split('=') is not [var written, var value] || Suggestions.Same(written, GainNames) is not { } name
                 || !double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out _))
                 throw new ScenarioException(
                     $"--gains: '{part}' is not a gain with a value; write KP=2,KI=0.6,KD=3, or '{AsProfile}'");
@@ -81,7 +81,7 @@ internal sealed class NodeParameters
     /// </summary>
     private const double UsualHeadroom = 0.110, UsualMargin = 0.135;
 
-    private static readonly Place Here = new("the fitted parameters", 1, 1);
+    private static readonly SourcePosition Here = new("the fitted parameters", 1, 1);
 
     private readonly YamlMapping written;
     private readonly YamlScalar? roleFlags;
@@ -93,13 +93,13 @@ internal sealed class NodeParameters
     /// <exception cref="ScenarioException">A node would not start with the given parameters.</exception>
     public NodeParameters(Profile profile, GivenParameters given, double viewSeconds)
     {
-        EpochPlan epoch = EpochFormat.Section.Read(profile.World.Find(WorldFormat.Epoch.Key)!);
-        YamlMapping own = profile.World.Find(WorldFormat.Parameters.Key) is YamlMapping section
+        EpochPlan epoch = EpochFormat.Section.Read(profile.World.Find(ModelFormat.Epoch.Key)!);
+        YamlMapping own = profile.World.Find(ModelFormat.Parameters.Key) is YamlMapping section
             ? Flags.Expand(section)
             : new YamlMapping(Here, []);
         Parameters usual = ParameterFormat.Section.Read(RelativeDuration.In(own, epoch.TargetView));
         written = Over(own, given.Flags, given.Gains);
-        roleFlags = Flags.Remaining(profile.World.Find(WorldFormat.Parameters.Key),
+        roleFlags = Flags.Remaining(profile.World.Find(ModelFormat.Parameters.Key),
             Yaml.Mapping(("flags", given.Line)));
         start = ParameterFormat.Section.Read(
             RelativeDuration.In(written, new SimDuration((long)(viewSeconds * SimDuration.NanosecondsPerSecond))));

@@ -158,7 +158,7 @@ internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IObs
     private double[][] Drawn(Candidate choice)
     {
         NetworkSpec network = choice.Scenario.Network;
-        Luck.Purpose luck = new Luck(1).For("pings of a fit");
+        KeyedRandom.Purpose luck = new KeyedRandom(1).For("pings of a fit");
         (double, double, double, double) jitter = (network.JitterPerMillion.Body[Quantiles.Bins / 2],
             network.JitterPerMillion.Body[Quantiles.Bins - 1], network.SpikeChancePerMillion,
             network.SpikeExtraPerMillion);
@@ -169,7 +169,7 @@ internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IObs
         double OneWay(int set, int ping, int way)
         {
             ulong occasion = (ulong)(2 * ping + way);
-            bool isSpike = Luck.Below(luck.Draw(1, (ulong)set, occasion), 1_000_000) < network.SpikeChancePerMillion;
+            bool isSpike = KeyedRandom.Below(luck.Draw(1, (ulong)set, occasion), 1_000_000) < network.SpikeChancePerMillion;
             return 1 + network.JitterPerMillion.Value(luck.Draw(0, (ulong)set, occasion)) / Million
                 + (isSpike ? network.SpikeExtraPerMillion / Million : 0);
         }

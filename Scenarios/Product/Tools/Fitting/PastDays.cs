@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Fitting;
 /// <param name="who">The inferred leaders and outages.</param>
 /// <param name="profile">The profile, as a scenario refers to it.</param>
 /// <param name="epoch">The profile's epoch plan.</param>
-internal sealed class PastDays(IReadOnlyList<Header> blocks, Attendance who, string profile, EpochPlan epoch)
+internal sealed class PastDays(IReadOnlyList<Header> blocks, OfflineInference who, string profile, EpochPlan epoch)
 {
     /// <summary>The name of the parameter set with the profile's parameters.</summary>
     public const string AsItWas = "as-it-was";

@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Fitting;
 /// <param name="ofSeconds">The time that all headers span, if some are missing; else null.</param>
 /// <param name="who">The inferred leaders and outages.</param>
 /// <param name="days">The generated scenario.</param>
-internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds, Attendance who, PastDays days)
+internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds, OfflineInference who, PastDays days)
 {
     private const int MostRows = 28;
 

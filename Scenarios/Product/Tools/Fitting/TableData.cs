@@ -81,8 +81,8 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
             }
             else if (isCut) IgnoreCut(first);
             else if (readRow is not null)
-                Damaged(new Place(file.Name, first, 1).Error(wrong.At is { } at
-                    ? wrong.Message.Replace($"{new Place(at.File, at.Line, at.Column)}: ", "")
+                Damaged(new SourcePosition(file.Name, first, 1).Error(wrong.At is { } at
+                    ? wrong.Message.Replace($"{new SourcePosition(at.File, at.Line, at.Column)}: ", "")
                     : wrong.Message));
             return;
         }
@@ -161,7 +161,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         const double MostBlocksPerSecond = 1000;
         int extra = row.Count - heading.Count;
         return (extra > 0 && row.Count > previous.Count && previous.Count > 0
-                && (Moment.Parse(row[extra + time].Text) is not null || Nearest.IsSame(row[^1].Text, heading[^1].Text)))
+                && (Moment.Parse(row[extra + time].Text) is not null || Suggestions.IsSame(row[^1].Text, heading[^1].Text)))
             || (headers.Current is [.., var last] && header.Height > 5 * last.Height
                 && header.Height - last.Height > MostBlocksPerSecond * (1 + Math.Abs(header.Seconds - last.Seconds)));
     }
@@ -236,7 +236,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         && (row.Count < previous.Count || (!row[^1].IsQuoted && row[^1].Text.Length < previous[^1].Text.Length));
 
     private void IgnoreCut(int line) => use.Ignore(IgnoredAs.CutOff, file.Name,
-        $"{new Place(file.Name, line, 1)}: the file ends within this line");
+        $"{new SourcePosition(file.Name, line, 1)}: the file ends within this line");
 
     private void Damaged(ScenarioException wrong)
     {
@@ -247,7 +247,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
 
     /// <summary>The index of the column with one of the names, or -1.</summary>
     private static int Column(IReadOnlyList<YamlScalar> header, string[] names) => names
-        .Select(name => header.TakeWhile(cell => !Nearest.IsSame(name, cell.Text)).Count())
+        .Select(name => header.TakeWhile(cell => !Suggestions.IsSame(name, cell.Text)).Count())
         .FirstOrDefault(column => column < header.Count, -1);
 
     private static YamlScalar? Cell(IReadOnlyList<YamlScalar> row, int column) =>

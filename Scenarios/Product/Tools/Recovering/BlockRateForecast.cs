@@ -17,7 +17,7 @@ internal sealed class BlockRateForecast
     /// <param name="config">The controllers' settings.</param>
     /// <param name="viewSeconds">The mean view time while behind schedule, by set and by whether one consensus node is
     /// offline.</param>
-    public BlockRateForecast(RecoverOrder order, CruiseControlConfig config,
+    public BlockRateForecast(RecoveryRequest order, CruiseControlConfig config,
         IReadOnlyDictionary<(string Set, bool IsAway), double> viewSeconds)
     {
         this.viewSeconds = viewSeconds;
@@ -131,7 +131,7 @@ internal static class ShortestViews
     /// <param name="command">The command line, for the file's header.</param>
     /// <param name="folder">The folder of the file.</param>
     /// <param name="steps">The minimum view durations to simulate besides the profile's.</param>
-    public static string FileOf(RecoverOrder order, string command, string folder, IReadOnlyList<SimDuration> steps)
+    public static string FileOf(RecoveryRequest order, string command, string folder, IReadOnlyList<SimDuration> steps)
     {
         EpochLengths lengths = order.At.Lengths;
         // Join short epochs into one, so that the run stays within it and can start an hour behind schedule.

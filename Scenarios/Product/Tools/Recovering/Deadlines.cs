@@ -29,7 +29,7 @@ internal sealed class Deadlines
 
     /// <param name="config">The nodes' controller flags.</param>
     /// <param name="simulated">The simulated view time while the network is behind schedule, in seconds.</param>
-    public Deadlines(RecoverOrder order, CruiseControlConfig config, double simulated)
+    public Deadlines(RecoveryRequest order, CruiseControlConfig config, double simulated)
     {
         FallbackState at = order.Observed ?? order.At;
         double target = at.Lengths.SecondsOf(1);

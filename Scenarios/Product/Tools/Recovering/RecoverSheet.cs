@@ -6,7 +6,7 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Recovering;
 
 /// <summary>The runbook for submitting an EFM recovery.</summary>
-internal sealed class RecoverSheet(RecoverOrder order, BlockRateForecast forecast)
+internal sealed class RecoverSheet(RecoveryRequest order, BlockRateForecast forecast)
 {
     private const string Overwrite = "unsafeAllowOverwrite";
     private const string IfMissed = "What if you miss the deadline?", IfRejected = "What if the recovery is rejected?";
@@ -122,7 +122,7 @@ internal sealed class RecoverSheet(RecoverOrder order, BlockRateForecast forecas
             + "Restart none to open its admin port: a consensus node without a random beacon key would exit.")
         { Steps = [FetchTool, .. RateLimit(), .. Submission(), .. Afterwards()] };
 
-    private static SheetStep FetchTool => NodeScripts.FetchTool(Who.Governance, "the consensus nodes' version",
+    private static SheetStep FetchTool => NodeScripts.FetchTool(Actor.Governance, "the consensus nodes' version",
         "Get it before anything else: it generates the arguments.");
 
     private static string Limiting(SimDuration shortest) => NodeScripts.Admin("set-config",
@@ -138,14 +138,14 @@ internal sealed class RecoverSheet(RecoverOrder order, BlockRateForecast forecas
         string updated = recovery.AheadOfSchedule(at) != 0 && forecast.RateLimit - held.Fastest >= 0.1
             ? FormattableString.Invariant($", and about {held.Fastest:0.0} with the timing config updated")
             : "";
-        yield return new("Limit the block rate", Who.Consensus,
+        yield return new("Limit the block rate", Actor.Consensus,
             $"Send the admin command set-config to every node, and again after any restart.{offline}",
             Limiting(forecast.Steps[0]), FormattableString.Invariant(
                 $"The old and the new value. The rate is then at most {forecast.RateLimit:0.0} blocks/s{updated}."),
             "Tell the coordinator that this node has no limit.");
     }
 
-    private SheetStep WaitFor(FallbackState extended) => new("Wait for the extension", Who.Coordinator,
+    private SheetStep WaitFor(FallbackState extended) => new("Wait for the extension", Actor.Coordinator,
         $"It comes at view {Number(extended.View)}, at the earliest {When(extended.View)}.",
         NodeScripts.State, $"Epoch phase 'fallback' and final view {Plain(extended.FinalView)}.",
         "If the final view is higher, write this runbook again from a new snapshot.");
@@ -154,7 +154,7 @@ internal sealed class RecoverSheet(RecoverOrder order, BlockRateForecast forecas
     {
         // The arguments follow the final view, which the extension has yet to move.
         if (order.IsMissed) yield return WaitFor(at);
-        yield return new("Find the members that have unstaked", Who.Governance,
+        yield return new("Find the members that have unstaked", Actor.Governance,
             "Read FlowIDTableStaking.NodeInfo(nodeID: ID).initialWeight for every current member, of every role. The "
                 + "tool does not, and the transaction fails if one has weight 0. In a staking auction, it first gives "
                 + "weight 0 to those whose next stake is below the minimum, so count them too. Joiners must wait for "
@@ -163,21 +163,21 @@ internal sealed class RecoverSheet(RecoverOrder order, BlockRateForecast forecas
                 + "keep running until the recovery epoch has begun. Do not submit unless the others fill every "
                 + "cluster, and include two execution nodes, as many verification nodes as check each chunk, and 62% "
                 + "of the holders of a random beacon key.");
-        yield return new("Generate the arguments", Who.Governance,
+        yield return new("Generate the arguments", Actor.Governance,
             (order.Counter is null ? $"N is {RecoveryCounter}. " : "") + "FILE and DIR have the configuration and keys "
                 + "of the internal nodes, which must be more than two thirds of each cluster. For an access node "
                 + "without TLS, give --insecure instead of its key.",
             CommandOf(recovery), "The arguments at the top, with members, clusters and keys.",
             "Do not submit. If a cluster lacks internal nodes, exclude partner collection nodes. In any other case, "
                 + "write this runbook again from a new snapshot.");
-        yield return new("Check the counter", Who.Governance, "Read FlowEpoch.currentEpochCounter.", null,
+        yield return new("Check the counter", Actor.Governance, "Read FlowEpoch.currentEpochCounter.", null,
             $"It is {CurrentCounter}. Set {Overwrite} to false.",
             $"If it is {RecoveryCounter}, set {Overwrite} to true. With any other value the transaction fails.");
-        yield return new("Check the network", Who.Coordinator, "Do so just before the submission.", NodeScripts.State,
+        yield return new("Check the network", Actor.Coordinator, "Do so just before the submission.", NodeScripts.State,
             $"HEALTHY, with epoch phase 'fallback' and final view {Plain(at.FinalView)}.",
             "If no node answers, write this runbook again from a new snapshot, and compare the arguments. After any "
                 + $"other answer, do not submit. If the final view is higher, go to '{IfMissed}'");
-        yield return new("Submit", Who.Governance, "Send the transaction, and check a node once it is sealed.",
+        yield return new("Submit", Actor.Governance, "Send the transaction, and check a node once it is sealed.",
             NodeScripts.State, "Epoch phase 'committed', within minutes. The recovery epoch begins with view "
                 + $"{Number(recovery.FirstView)}, at the earliest {When(recovery.FirstView)}.",
             $"Go to '{IfRejected}'");
@@ -188,7 +188,7 @@ internal sealed class RecoverSheet(RecoverOrder order, BlockRateForecast forecas
         long ahead = recovery.AheadOfSchedule(at);
         if (ahead != 0)
         {
-            yield return new("Update the timing config", Who.Governance,
+            yield return new("Update the timing config", Actor.Governance,
                 $"Once the phase is committed, submit update_epoch_timing_config.cdc with {TimingOf(recovery)}. If the "
                     + "config now has another duration, keep that one.", null,
                 $"It is sealed before view {Number(recovery.StakingEndView)}, {When(recovery.StakingEndView)}.",
@@ -198,7 +198,7 @@ internal sealed class RecoverSheet(RecoverOrder order, BlockRateForecast forecas
 
         if (forecast.Held is not { Lowered: [var first, ..] }) yield break;
         string values = string.Join(", then ", forecast.Steps.Skip(1).Select(GoDuration.FormatFlag));
-        yield return new("Lift the limit", Who.Consensus,
+        yield return new("Lift the limit", Actor.Consensus,
             $"{(ahead == 0 ? "Send" : "After the timing config is updated, send")} {values}, each after "
                 + $"{Forecast.SettledMinutes} minutes at the target rate. The first is due "
                 + $"{(order.HasClock ? "around " : "")}{Short(first)}.", Limiting(forecast.Steps[1]),
@@ -221,7 +221,7 @@ internal sealed class RecoverSheet(RecoverOrder order, BlockRateForecast forecas
             Steps =
             [
                 WaitFor(extended),
-                new("Generate new arguments", Who.Governance,
+                new("Generate new arguments", Actor.Governance,
                     "First look for unstaked members once more. "
                         + $"Then check the counter, and submit before view {Number(extended.LastToSubmit)}, "
                         + $"{When(extended.LastToSubmit)}. For the timing config, use {TimingOf(later)}.",
@@ -240,10 +240,10 @@ internal sealed class RecoverSheet(RecoverOrder order, BlockRateForecast forecas
     {
         Steps =
         [
-            new("Confirm the rejection", Who.Coordinator, "Nodes log why they rejected EpochRecover, as a warning.",
+            new("Confirm the rejection", Actor.Coordinator, "Nodes log why they rejected EpochRecover, as a warning.",
                 NodeScripts.State, "HEALTHY, with epoch phase 'fallback'.",
                 "Do not retry. Overwriting a recovery that succeeded makes the contract disagree with the nodes."),
-            new("Retry", Who.Governance, "Look for unstaked members once more. Generate all arguments again, as for a "
+            new("Retry", Actor.Governance, "Look for unstaked members once more. Generate all arguments again, as for a "
                     + "missed deadline if the final view is "
                     + $"no longer {Plain(at.FinalView)}. Keep recoveryEpochCounter at {RecoveryCounter}, and set "
                     + $"{Overwrite} to true (--unsafe-overwrite-epoch-data). Submit, and check a node after the seal.",

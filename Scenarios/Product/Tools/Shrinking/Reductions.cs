@@ -33,7 +33,7 @@ internal static class Reductions
     private static readonly Regex OtherRoles = new("^/nodes/(?!consensus|weight)");
 
     private static readonly string[] PlainProfiles =
-        [.. Profile.BuiltIn.Where(name => Profile.Named(name).World.Find(WorldFormat.Pipeline.Key) is null)];
+        [.. Profile.BuiltIn.Where(name => Profile.Named(name).World.Find(ModelFormat.Pipeline.Key) is null)];
 
     private static readonly string[] Counts = ["1", "2", "3", "5", "10"];
     private static readonly decimal[] Parts = [0.01m, 0.02m, 0.05m, 0.1m, 0.2m, 0.3m, 0.5m];
@@ -53,7 +53,7 @@ internal static class Reductions
         return scenario;
     }
 
-    /// <summary>Removes any one element, except those that <c>Bound</c> matches.</summary>
+    /// <summary>Removes any one element, except those that <c>CensoringKind</c> matches.</summary>
     private static IEnumerable<YamlMapping> Fewer(YamlMapping scenario) =>
         Edits.Without(scenario, path => !Bound.IsMatch(path));
 
@@ -67,7 +67,7 @@ internal static class Reductions
         if (PlainProfiles.Contains(profile)) return [];
         YamlMapping alone = scenario.Reworded((path, text) => OtherRoles.IsMatch(path) ? "0" : text)
             .With("pipeline", null).With("protocol", null);
-        return PlainProfiles.OrderBy(other => Nearest.Distance(other, profile))
+        return PlainProfiles.OrderBy(other => Suggestions.Distance(other, profile))
             .ThenByDescending(other => other, StringComparer.Ordinal)
             .Select(other => alone.With("profile", Yaml.Word(other)));
     }

@@ -34,20 +34,20 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         TrialRuns trials = new(tuned, source, isWatched: true, cancel) { Made = log.AddTrial };
         IReadOnlyList<(string Name, Point Set)> found = new Proposer(tuned, trials).Find();
         ScenarioFile proposals = tuned.WithProposals(found);
-        var on = OnRecord.Simulate(proposals, proposals.Scenarios[0], source, cancel);
+        var on = ScenarioRuns.Simulate(proposals, proposals.Scenarios[0], source, cancel);
         if (on.Completed.Count > 0)
             return new SearchEvaluation(tuned, proposals, found, source, isWatched: true, cancel) { Log = log }.Of(on);
-        ScenarioOutcome failed = Evaluation.CommonOutcome(on);
+        ScenarioOutcome failed = Evaluator.CommonOutcome(on);
         return failed with { Result = failed.Result with { PlannedSubject = AnswerSubject.Tune } };
     }
 
     /// <summary>
     /// Evaluates the confirmation runs. A verdict that a model variant reverses is not treated as a failure.
     /// </summary>
-    public ScenarioOutcome Of(OnRecord on)
+    public ScenarioOutcome Of(ScenarioRuns on)
     {
-        JudgedStudy judged = on.Judged;
-        ScenarioOutcome outcome = Evaluation.EvaluateSets(on, judged.WithDefaultMetric());
+        StudyComparison judged = on.Judged;
+        ScenarioOutcome outcome = Evaluator.EvaluateSets(on, judged.WithDefaultMetric());
         Log.Add("confirmation", on);
         return outcome with
         {
@@ -58,7 +58,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         };
     }
 
-    private ScenarioResult Of(OnRecord on, JudgedStudy judged, ScenarioResult result)
+    private ScenarioResult Of(ScenarioRuns on, StudyComparison judged, ScenarioResult result)
     {
         bool hasDefault = judged.Decisive == 0;
         judged = judged.WithDefaultMetric();
@@ -68,9 +68,9 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         TuneResult tune = TuneEvaluation.Of(judged, [.. on.Scenario.Sets.Skip(1).Select(set => Describe(set, today))],
             searchedFlags: tuned.Flags.Count > 0);
         string[] chosen = [.. tune.Chosen.Select(one => one.Set)];
-        OnRecord? varied = chosen.Length == 0 ? null : UnderVariants([today.Name, .. chosen]);
+        ScenarioRuns? varied = chosen.Length == 0 ? null : UnderVariants([today.Name, .. chosen]);
         if (varied is not null) Log.Add("robustness", varied);
-        IReadOnlyList<JudgedThere> variants = varied?.Robustness.Worlds ?? [];
+        IReadOnlyList<VariantComparison> variants = varied?.Robustness.Worlds ?? [];
         tune = tune with
         {
             SearchedConstants = tuned.Scenario.Tune!.Ranges.Any(range => range.NeedsRelease),
@@ -82,7 +82,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
                         : RobustnessResult.Of(variants, [one.Set], [today.Name, one.Set]),
                 })],
         };
-        return TuneEvaluation.With(Evaluation.Tolerating(result, ProblemKind.VerdictReversed), judged, tune) with
+        return TuneEvaluation.With(Evaluator.Tolerating(result, ProblemKind.VerdictReversed), judged, tune) with
         {
             HasDefaultMetric = hasDefault,
             IdleKeys = tuned.Scenario.IdleKeys?.Value ?? [],
@@ -97,7 +97,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         if (Log.UnchangedSeeds is not { } seeds) return confirmed;
         string[] keys = [.. tuned.Scenario.Tune!.Ranges
             .Select(range => range.Input.Setting is null ? range.Input.Path : range.Name)];
-        IReadOnlyList<IdleKey> idle = tuned.Scenario.IdleKeys?.Value ?? [];
+        IReadOnlyList<IneffectiveKey> idle = tuned.Scenario.IdleKeys?.Value ?? [];
         UnchangedInput search = new(VariedKind.Search, "the values that the search tried", null, seeds)
         {
             Keys = keys,
@@ -147,7 +147,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
     /// Simulates parameter sets in the base case and under each model variant. The scenario's <c>conditions</c> are
     /// left out.
     /// </summary>
-    private OnRecord? UnderVariants(string[] sets)
+    private ScenarioRuns? UnderVariants(string[] sets)
     {
         Scenario scenario = proposals.Scenarios[0];
         string[] variants = [.. new ModelVariants(proposals, scenario).Names];
@@ -159,7 +159,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
             && scenario.Seeds.Take(TuneBudget.WorldSeeds).Contains(run.Spec.Seed))];
         FinishedRun[] broken = TrialRuns.Violated(source.Simulate(file, runs, cancel));
         Scenario[] scenarios = [.. runs.Select(run => run.Scenario).Distinct()];
-        OnRecord on = OnRecord.LoadWithVariants(scenarios[0], scenarios[1..], runs, source.Find, broken, asked: null);
+        ScenarioRuns on = ScenarioRuns.LoadWithVariants(scenarios[0], scenarios[1..], runs, source.Find, broken, asked: null);
         return on.Completed.Count == 0 ? null : on;
     }
 
@@ -167,7 +167,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
     /// The one-step change of a parameter that harms a set most. A step back to the baseline set is skipped as
     /// uninformative.
     /// </summary>
-    private ParameterStep? WorstStep(Point set, JudgedStudy judged)
+    private ParameterStep? WorstStep(Point set, StudyComparison judged)
     {
         (string Parameter, string Value, Point Set)[] steps =
             [.. tuned.Steps(set).Where(step => !step.Set.Equals(tuned.Space.Home))];

@@ -55,7 +55,7 @@ internal sealed class SearchLog(TunedScenario tuned)
     }
 
     /// <summary>Adds the runs of a scenario with the proposals.</summary>
-    public void Add(string phase, OnRecord on)
+    public void Add(string phase, ScenarioRuns on)
     {
         var levels = on.Scenario.Sets.ToDictionary(set => set.Name, LevelsOf);
         rows.AddRange(RunRows.Of(on, null, set => levels[set]).Select(row => row with { Phase = phase }));

@@ -28,7 +28,7 @@ internal sealed class OlderNames
         IEnumerable<string> baselines = Directory.EnumerateFiles(results, "*.baseline", SearchOption.AllDirectories)
             .Order(StringComparer.Ordinal).Concat(files.Owners.Select(Baseline.PathOf).Where(File.Exists));
         (string Digest, RunKey Key)[] known = [.. new RunNames(results).All()
-            .Concat(baselines.SelectMany(Nights.RunsOf).Select(run => (run.Digest, run.Key))).Distinct()];
+            .Concat(baselines.SelectMany(CheckSnapshots.RunsOf).Select(run => (run.Digest, run.Key))).Distinct()];
         sets = [.. known.Select(one => one.Key.Set).Distinct()];
         ILookup<string, RunKey> byDigest = known.ToLookup(one => one.Digest, one => one.Key);
         foreach (RunRecord record in build.Records)
@@ -105,7 +105,7 @@ internal sealed class OlderNames
             .Any(folder => File.Exists(Path.Combine(folder, scenario, Analysis.Report.RareCauseCsv.RunsFile)));
 
     private Format.Scenario? ScenarioOf(string name) => files.All.SelectMany(file => file.Scenarios)
-        .FirstOrDefault(one => one.Name == OtherWorlds.Parts(name).Scenario);
+        .FirstOrDefault(one => one.Name == ScenarioVariants.Parts(name).Scenario);
 
     /// <summary>Whether a scenario name is safe as a folder name. It may come from an untrusted bundle.</summary>
     public static bool IsFolderName(string scenario) =>

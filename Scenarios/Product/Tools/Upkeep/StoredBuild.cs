@@ -23,8 +23,8 @@ internal sealed class StoredBuild
         {
             try
             {
-                if (file.Kind == Stored.Run) copies.AddRange([.. file.Read()]);
-                else if (file.Kind == Stored.Violation) violations[file.ShortIds.Single()] = ViolationIn(file);
+                if (file.Kind == CacheFileKind.Run) copies.AddRange([.. file.Read()]);
+                else if (file.Kind == CacheFileKind.Violation) violations[file.ShortIds.Single()] = ViolationIn(file);
             }
             catch (InvalidDataException unreadable)
             {

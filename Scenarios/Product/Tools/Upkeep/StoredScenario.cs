@@ -71,7 +71,7 @@ internal sealed class StoredScenario
     /// <summary>
     /// The runs of the base case, and of the scenario's <c>conditions</c> and <c>challenge</c> entries.
     /// </summary>
-    public OnRecord Runs => field ??= OnRecord.LoadWithVariants(variants[0],
+    public ScenarioRuns Runs => field ??= ScenarioRuns.LoadWithVariants(variants[0],
         variants.Where(one => variants[0].Conditions.Concat(variants[0].Challenge)
             .Concat(variants[0].Challenge.SelectMany(one.Chances.VariantsUnder))
             .Contains(one.World)),

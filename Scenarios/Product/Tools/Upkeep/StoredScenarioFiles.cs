@@ -20,12 +20,12 @@ internal sealed class StoredScenarioFiles
     {
         (this.results, hash) = (results, build.Hash);
         Owners = [.. OwnerPaths(results).Prepend(given).OfType<string>().Select(Path.GetFullPath).Distinct()];
-        Given = given is null ? null : ScenarioFile.Of(new Closure(given));
+        Given = given is null ? null : ScenarioFile.Of(new SourceFiles(given));
         files =
         [
             .. Owners.Concat(CopyPaths(results)).Concat(given is null ? NearbyPaths(results) : [])
                 .Distinct().Skip(given is null ? 0 : 1)
-                .Select(path => new Lazy<ScenarioFile?>(() => OrNothing(() => ScenarioFile.Of(new Closure(path))))),
+                .Select(path => new Lazy<ScenarioFile?>(() => OrNothing(() => ScenarioFile.Of(new SourceFiles(path))))),
         ];
     }
 

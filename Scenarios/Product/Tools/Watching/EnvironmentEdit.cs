@@ -12,13 +12,13 @@ internal static class EnvironmentEdit
     {
         if (input.Entry is { } entry) return PutInEntry(scenario, entry, value ?? Yaml.Word(""));
         YamlMapping edited = input.Put(scenario, value);
-        YamlMapping shared = new Values(edited).Only([input.Root]);
+        YamlMapping shared = new SectionReader(edited).Only([input.Root]);
         return ChangeEach(edited, "sets", set =>
         {
             if (input.WrittenIn(set) is not null)
                 set = set.With(input.Root.Key, Prune(input.Put(set, null).Find(input.Root.Key)!));
             // A set may replace a whole section, as a constant replaces a distribution.
-            if (TextIn(Overrides.Merged(shared, new Values(set).Only([input.Root]))) == TextIn(shared)) return set;
+            if (TextIn(Overrides.Merged(shared, new SectionReader(set).Only([input.Root]))) == TextIn(shared)) return set;
             throw new ScenarioException($"set '{NameOf(set)}' replaces the section that has this value");
         });
 

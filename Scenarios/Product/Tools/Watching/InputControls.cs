@@ -44,7 +44,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
         where IsOffered(input) && !IsCovered(input.Entry)
         orderby !sets.Any(set => IsIn(input, set.Keys)), !IsIn(input, layers[^1])
         select input.Field == CanaryFormat.Key ? Canaries(input)
-            : isStudy && input.Root == WorldFormat.Epoch ? Target(input)
+            : isStudy && input.Root == ModelFormat.Epoch ? Target(input)
             : input.IsOfEnvironment ? OfAllSets(input)
             : OfSet(input)).Concat(
         from condition in conditions.Index()
@@ -113,7 +113,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
         });
 
         YamlMapping Shared(ControlSource at) => input.Entry is not { } entry
-            ? Effective(at.Scenario, at.Written, new Values(at.Written).Only([input.Root]))
+            ? Effective(at.Scenario, at.Written, new SectionReader(at.Written).Only([input.Root]))
             : Entries(at.Written.Find("sets")).OfType<YamlMapping>().Prepend(at.Written)
                 .FirstOrDefault(layer => entry.EntryIn(layer) is not null, at.Written);
     }
@@ -148,7 +148,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
         try
         {
             return StudyRules.CanHold(ParameterFormat.Section.Read(
-                RelativeDuration.In(new Values(set).Only(ParameterFormat.FlagFields), target)).CruiseControl, target);
+                RelativeDuration.In(new SectionReader(set).Only(ParameterFormat.FlagFields), target)).CruiseControl, target);
         }
         catch (ScenarioException)
         {
@@ -158,7 +158,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
 
     private LiveControl OfSet(InputPath input)
     {
-        string parameters = WorldFormat.Parameters.Key;
+        string parameters = ModelFormat.Parameters.Key;
         LiveControl control = Of(input, layers, Shown);
         return UnlessSwept(control with
         {
@@ -222,7 +222,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     /// <summary>Stops for an input without declared ones: its words, or multiples of the file's values.</summary>
     private IEnumerable<string> Around(InputPath input, string[] values)
     {
-        if (NodesFormat.Roles.FirstOrDefault(one => Nearest.IsSame(one.Name, input.Field.Key)) is (not null, var role))
+        if (NodesFormat.Roles.FirstOrDefault(one => Suggestions.IsSame(one.Name, input.Field.Key)) is (not null, var role))
             return Steps(0, scenario.Nodes.Count(node => node.Role == role) - 1, 1);
         IEnumerable<string> multiples =
             from value in values.Append(input.Field.Default ?? "")

@@ -211,7 +211,7 @@ internal sealed class LiveScenario
         string text = BlockText.Of(Yaml.Mapping(("format", scenario.Format), ("scenarios", Yaml.List(keys))));
         // Reuse the included files that were read with the user's file.
         var read = ScenarioFile.Of(
-            Closure.Unpack(new PackedFiles(FileName, Encoding.UTF8.GetBytes(text), file.Files.Pack().Included)),
+            SourceFiles.Unpack(new PackedFiles(FileName, Encoding.UTF8.GetBytes(text), file.Files.Pack().Included)),
             others: file.Others);
         Scenario now = read.Scenarios.First(one => one.Name == Name);
         IReadOnlyList<PlannedRun> runs = RunsOf(now, Plan.Of(read, plan[0].IsWatched));
@@ -330,7 +330,7 @@ internal sealed class LiveScenario
     private static PlannedRun[] RunsOf(Scenario scenario, IReadOnlyList<PlannedRun> all)
     {
         PlannedRun[] own = [.. all.Where(run => run.Scenario == scenario)];
-        return [.. own, .. OtherWorlds.Of(own, all)];
+        return [.. own, .. ScenarioVariants.Of(own, all)];
     }
 
     private static string[] NeedsOf(ScenarioFile file) =>

@@ -139,7 +139,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
         if (finished.ContainsKey(KeyOf(run))) return true;
         (RunRecord? record, Failure? failure) = (records.Find(run), records.FailureOf(run));
         if (record is null && failure is null) return false;
-        if (!OnRecord.ShowsViews(run.Scenario)) record = record?.Compact(keepsTimeline: true);
+        if (!ScenarioRuns.ShowsViews(run.Scenario)) record = record?.Compact(keepsTimeline: true);
         if (finished.TryAdd(KeyOf(run), (record, failure)) && !run.IsControl
             && (record?.Measurement is not { } measured || IsBroken(run, measured)))
             brokenSeeds.Add(run.Spec.Seed);
@@ -161,7 +161,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
         shown = complete;
         PlannedRun[] runs = [.. seeds.Take(shown).SelectMany(some => some).Where(run => !run.IsControl)];
         HashSet<RunKey> keys = [.. runs.Select(run => run.Key)];
-        var on = OnRecord.LoadWithVariants(draft.Scenario,
+        var on = ScenarioRuns.LoadWithVariants(draft.Scenario,
             draft.Plan.Select(run => run.Scenario).Where(other => other != draft.Scenario).Distinct(), draft.Plan,
             run => keys.Contains(run.Key) ? finished[KeyOf(run)].Record : null,
             [.. runs.Select(run => new FinishedRun(run, 0, finished[KeyOf(run)].Failure, false, TimeSpan.Zero))], null);
@@ -174,7 +174,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
             Subject = scenario.SubjectOf(draft),
             FreshSeeds = draft.Confirmation?.Seeds,
         };
-        ScenarioOutcome outcome = Evaluation.Evaluate(on);
+        ScenarioOutcome outcome = Evaluator.Evaluate(on);
         page.Add(outcome);
         return new LiveScreen(outcome.Result, [.. page.Beside([])], shown, seeds.Length);
     }

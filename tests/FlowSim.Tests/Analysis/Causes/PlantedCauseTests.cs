@@ -230,7 +230,7 @@ public sealed class PlantedCauseTests
     {
         string keys = "processing: { load-state: 8s }\n    " + AtHeight60("like-execution", members);
         Told told = new(keys + mistake, "execution-003");
-        Chapter chapter = told.Story.Chapters.First(one => one.Text.Contains(" diverges "));
+        StoryEvent chapter = told.Story.Chapters.First(one => one.Text.Contains(" diverges "));
 
         Assert.That(chapter.Text, Does.Contain(cause));
         Assert.That(chapter.Nodes, Is.EqualTo((string[])["execution-003"]));
@@ -243,7 +243,7 @@ public sealed class PlantedCauseTests
     public void Verifiers_that_stay_on_the_old_version_diverge()
     {
         Told told = new(AtHeight60("none"), "");
-        Chapter chapter = told.Story.Chapters.First(one => one.Text.Contains(" diverge"));
+        StoryEvent chapter = told.Story.Chapters.First(one => one.Text.Contains(" diverge"));
 
         Assert.That(chapter.Text, Does.Contain("by passing the activation on image old"));
         Assert.That(chapter.Nodes, Has.Exactly(4).StartsWith("verification-"));
@@ -323,7 +323,7 @@ public sealed class PlantedCauseTests
 
         public void AssertTold(Disruption found, string cause, Height block, string nodes)
         {
-            Chapter chapter = Story.Chapters.Single(one => one.Kind is ChapterKind.Cause
+            StoryEvent chapter = Story.Chapters.Single(one => one.Kind is StoryEventKind.Cause
                 && one.Text.Contains(CauseText.Because(found.Obstacle)));
             IEnumerable<string> bystanders =
                 found.Obstacle.Nodes.Where(node => node.How is NodeStallState.Result).Select(node => node.Name);

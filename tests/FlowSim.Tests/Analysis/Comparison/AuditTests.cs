@@ -14,7 +14,7 @@ public sealed class AuditTests
         Assert.That(audit.FalseEquivalences.Studies, Is.Zero);
         Assert.That(audit.FalseDirections.Studies, Is.LessThanOrEqualTo(audit.Studies / 10));
 
-        static Bounded Wait(ulong seed, string set) =>
+        static CensoredValue Wait(ulong seed, string set) =>
             2 + Chance(seed, set) / 100 + (Chance(seed, "event") < 0.2 ? 30 : 0);
     }
 
@@ -35,7 +35,7 @@ public sealed class AuditTests
     public void Runs_that_ended_first_count()
     {
         Audit audit = Of((seed, set) => set is "other" && seed % 50 == 0
-            ? new Bounded(1_000, Bound.AtLeast)
+            ? new CensoredValue(1_000, CensoringKind.AtLeast)
             : 2 + Chance(seed, set) / 100 - (set is "other" ? 1 : 0));
         Assert.That(audit.FalseDifferences.Studies, Is.GreaterThan(audit.Studies / 5));
         Assert.That(audit.FalseDirections.Studies, Is.GreaterThan(audit.Studies / 5));
@@ -49,9 +49,9 @@ public sealed class AuditTests
         Assert.That(audit.Coverages.Select(one => one.Seeds), Is.EqualTo([5, 10]));
     }
 
-    private static Audit Of(Func<ulong, string, Bounded> wait) => Of(wait, Sizes.Of(10, full: 50), mostSeeds: 42);
+    private static Audit Of(Func<ulong, string, CensoredValue> wait) => Of(wait, Sizes.Of(10, full: 50), mostSeeds: 42);
 
-    private static Audit Of(Func<ulong, string, Bounded> wait, int studies, int mostSeeds) => Audit.Of(
+    private static Audit Of(Func<ulong, string, CensoredValue> wait, int studies, int mostSeeds) => Audit.Of(
         [
             .. from seed in Enumerable.Range(1, 300)
                 from set in (string[])["base", "other"]
@@ -64,5 +64,5 @@ public sealed class AuditTests
         ], Criteria.Usual, studies, mostSeeds);
 
     private static double Chance(ulong seed, string what) =>
-        (new Luck(seed).For(what).Draw(1) >> 11) / (double)(1UL << 53);
+        (new KeyedRandom(seed).For(what).Draw(1) >> 11) / (double)(1UL << 53);
 }

@@ -15,7 +15,7 @@ public sealed class RunStallTests
             Disruptions = [new(StalledStage.Finalization, later, 1, new(StallCause.LostQuorum, 9, []), Seconds(290))],
         };
         RunStall only = RunStalls.Of(run).Single();
-        Assert.That((only.Start, only.Length.Seconds), Is.EqualTo((At(200), new Bounded(300, Bound.AtLeast))));
+        Assert.That((only.Start, only.Length.Seconds), Is.EqualTo((At(200), new CensoredValue(300, CensoringKind.AtLeast))));
         Assert.That((only.Cause?.Cause, only.Ending, only.IsHalt),
             Is.EqualTo((StallCause.LostQuorum, StallEnding.Open, true)));
     }
@@ -68,5 +68,5 @@ public sealed class RunStallTests
     private static SimDuration Seconds(long seconds) => SimDuration.FromSeconds(seconds);
 
     private static Measurement Sealing(params Outage[] stalls) =>
-        Run([]) with { Upgrade = new UpgradeCourse(At(1_000), [], [new LayerCourse("sealing", stalls, stalls)]) };
+        Run([]) with { Upgrade = new UpgradeTimeline(At(1_000), [], [new StageTimeline("sealing", stalls, stalls)]) };
 }

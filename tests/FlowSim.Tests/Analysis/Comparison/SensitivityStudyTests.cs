@@ -17,11 +17,11 @@ public sealed class SensitivityStudyTests
     [Test]
     public void A_small_move_is_none() => Assert.That(Of(World("near", "yes", 1.01)).MostInfluential, Is.Null);
 
-    [TestCase(-0.5, 0, Claim.Better, true, false)]
-    [TestCase(0.5, 2, Claim.Undecided, false, false)]
-    [TestCase(0.01, 0, Claim.Undecided, false, false)]
-    [TestCase(-0.5, 2, Claim.Undecided, false, true)]
-    public void A_verdict_is_reversed_or_may_be(double slower, double noise, Claim verdict, bool reverses, bool may)
+    [TestCase(-0.5, 0, VerdictKind.Better, true, false)]
+    [TestCase(0.5, 2, VerdictKind.Undecided, false, false)]
+    [TestCase(0.01, 0, VerdictKind.Undecided, false, false)]
+    [TestCase(-0.5, 2, VerdictKind.Undecided, false, true)]
+    public void A_verdict_is_reversed_or_may_be(double slower, double noise, VerdictKind verdict, bool reverses, bool may)
     {
         OtherRuns world = World("load", "high", slower, noise);
         VariantEffect variant = Of(world).Variants.Single();
@@ -61,7 +61,7 @@ public sealed class SensitivityStudyTests
     {
         VariedAnswer answer = Study(World("a", "up", 1.5), World("a", "more", 1.7), World("b", "up", 1.2),
             World("b", "down", 0.8), World("c", "none", 1)).Answers[0];
-        (string end, IReadOnlyList<AnswerThere> worlds) = answer.Extremes.Single();
+        (string end, IReadOnlyList<VariantAnswer> worlds) = answer.Extremes.Single();
         Assert.That(end, Is.EqualTo("highest"), "one assumption alone gives the lowest");
         Assert.That(worlds.Select(world => world.Name), Is.EqualTo(new[] { "a=more", "b=up" }));
     }

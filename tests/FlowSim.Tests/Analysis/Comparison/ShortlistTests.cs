@@ -7,9 +7,9 @@ public sealed class ShortlistTests
     private static readonly MetricDefinition Metric = MetricCatalogue.Named(Name);
 
     /// <summary>Ten seeds spread by 0.1 s around each figure.</summary>
-    private static readonly RunsThere Calm = Runs("calm", ("slow", 3), ("middle", 2), ("fast", 1));
+    private static readonly VariantRuns Calm = Runs("calm", ("slow", 3), ("middle", 2), ("fast", 1));
 
-    private static readonly RunsThere Storm = Runs("storm", ("slow", 3.2), ("middle", 2.2), ("fast", 2.2));
+    private static readonly VariantRuns Storm = Runs("storm", ("slow", 3.2), ("middle", 2.2), ("fast", 2.2));
 
     [Test]
     public void A_set_is_out_where_its_interval_lies_beyond_a_limit_and_open_where_it_holds_it()
@@ -41,14 +41,14 @@ public sealed class ShortlistTests
     {
         Criteria criteria = Criteria.Usual with { Decides = ["lost-views"] };
         var limits = (SetLimit[])[new(new Limit(MetricCatalogue.Named("lost-views"), 10, null), null, [])];
-        RunsThere calm = new("calm",
+        VariantRuns calm = new("calm",
             [.. from set in ((string, double)[])[("none", 0), ("some", 20), ("many", 40)]
                 from seed in Enumerable.Range(0, 10)
                 select StudyTests.Run(set.Item1, (ulong)seed, null) with
                 {
                     Values = [new MetricValue("lost-views", set.Item2 + 0.1 * seed)],
                 }]);
-        JudgedStudy judged = JudgedStudy.Of(calm.Runs, criteria) with
+        StudyComparison judged = StudyComparison.Of(calm.Runs, criteria) with
         {
             Shortlist = Shortlist.Of(limits, [calm]),
         };
@@ -66,7 +66,7 @@ public sealed class ShortlistTests
         Assert.That((breach.IsShown, breach.Figure!.Value), Is.EqualTo((true, -1.0)).Within(1e-9));
     }
 
-    private static RunsThere Runs(string condition, params (string Set, double Value)[] sets) => new(condition,
+    private static VariantRuns Runs(string condition, params (string Set, double Value)[] sets) => new(condition,
         [.. from set in sets
             from seed in Enumerable.Range(0, 10)
             select StudyTests.Run(set.Set, (ulong)seed, set.Value + 0.01 * (seed - 4.5))]);

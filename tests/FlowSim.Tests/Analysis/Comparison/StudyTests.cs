@@ -5,13 +5,13 @@ public sealed class StudyTests
     [Test]
     public void SetsArePairedBySeedWhateverTheOrder()
     {
-        var judged = JudgedStudy.Of(
+        var judged = StudyComparison.Of(
         [
             Run("base", 1, 10), Run("base", 2, 20), Run("base", 3, 30),
             Run("other", 3, 31.2), Run("other", 1, 11), Run("other", 2, 20.8), Run("other", 4, 400),
         ], Criteria.Usual);
         Study study = judged.Study;
-        SetFigure other = Of(study, "mean-view-time").Sets[1];
+        SetEstimate other = Of(study, "mean-view-time").Sets[1];
         Estimate? difference = judged.Metrics
             .Single(metric => metric.Metric.Name is "mean-view-time").Others[0].Difference;
         using (Assert.EnterMultipleScope())

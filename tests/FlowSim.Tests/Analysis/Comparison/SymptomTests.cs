@@ -24,7 +24,7 @@ public sealed class SymptomTests
         Assert.That(Symptoms.PlannedPause(planned), Is.EqualTo(350));
 
         Measurement late = With(Stalled(StalledStage.Execution, 100, 370) with { Planned = FiveMinutes });
-        Assert.That(Symptoms.Of(late).Single().Size, Is.EqualTo(new Bounded(370)));
+        Assert.That(Symptoms.Of(late).Single().Size, Is.EqualTo(new CensoredValue(370)));
         Assert.That(Symptoms.PlannedPause(late), Is.Null);
     }
 
@@ -102,7 +102,7 @@ public sealed class SymptomTests
 
         run = Symptoms.Counted(run, Compressed);
         Assert.That(RealLengths.Of(run, stall),
-            Is.EqualTo(new RealLength(new(seconds, isUnderstated ? Bound.AtLeast : Bound.None), isUnderstated)));
+            Is.EqualTo(new RealLength(new(seconds, isUnderstated ? CensoringKind.AtLeast : CensoringKind.None), isUnderstated)));
         Assert.That(run["symptoms"], Is.EqualTo(isUnderstated ? 0 : 1));
     }
 
@@ -126,7 +126,7 @@ public sealed class SymptomTests
         Assert.That(Judged(run),
             Is.EqualTo([(FinalizationStall, false), (EpochFallback, false), (UnsealedTransactions, true)]));
         Assert.That((Symptoms.Of(run)[0].Size, Symptoms.Of(run)[0].IsUnderstated),
-            Is.EqualTo((new Bounded(900, Bound.AtLeast), true)));
+            Is.EqualTo((new CensoredValue(900, CensoringKind.AtLeast), true)));
         Assert.That((Symptoms.AreStored(run), run["symptoms"]), Is.EqualTo((false, (double?)null)));
         Assert.That(run.Gaps, Does.Contain(NotStored.ExecutionStalls).And.Contain(NotStored.NodesBehind));
     }
@@ -149,7 +149,7 @@ public sealed class SymptomTests
                    }
                    select isCounted ? Symptoms.Counted(run, null) : run,
             ];
-            return [.. JudgedStudy.Of(runs, Criteria.Usual).Metrics.Single(one => one.Metric == CollectionWatch.Longest)
+            return [.. StudyComparison.Of(runs, Criteria.Usual).Metrics.Single(one => one.Metric == CollectionWatch.Longest)
                 .Others.Select(one => one.AdjustedP)];
         }
     }
@@ -174,7 +174,7 @@ public sealed class SymptomTests
                 Stalled(StalledStage.Collection, 2, 80),
             ],
             Waits = [new(StalledStage.Sealing, WaitKind.SwapDelay, WaitEffect.BlocksByOverlap, At(3), At(4))],
-            Fallback = new Bounded(5, Bound.AtLeast),
+            Fallback = new CensoredValue(5, CensoringKind.AtLeast),
             UnsealedShare = 0.25,
             LateShare = 0.125,
             WorstLoss = new(0.06, new(SimTime.FromSeconds(30), SimTime.FromSeconds(150))),

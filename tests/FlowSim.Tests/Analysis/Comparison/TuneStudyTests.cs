@@ -20,7 +20,7 @@ public sealed class TuneStudyTests
         Assert.That((tune.Overall.Advice, tune.Overall.Set), Is.EqualTo((TuneAdvice.Change, "release")));
         Assert.That((tune.FlagsOnly!.Advice, tune.FlagsOnly.Set), Is.EqualTo((TuneAdvice.Keep, (string?)null)));
         Assert.That(tune.Find("release").Flags, Is.Null);
-        Assert.That(StatementWriter.Markdown(ResultText.Of(result)), Does.Not.Contain($"--{Flag.Name}"));
+        Assert.That(ComposedAnswerWriter.Markdown(ResultText.Of(result)), Does.Not.Contain($"--{Flag.Name}"));
     }
 
     [Test]
@@ -37,13 +37,13 @@ public sealed class TuneStudyTests
     {
         ScenarioResult result = Result(Study(10, ("today", 3, 75), ("flags", 2.6, 390), ("release", 2, 75)));
         Assert.That(result.Tune!.FlagsOnly!.Advice, Is.EqualTo(TuneAdvice.TradeOff));
-        Assert.That(StatementWriter.Markdown(ResultText.Of(result)), Does.Not.Contain($"--{Flag.Name}"));
+        Assert.That(ComposedAnswerWriter.Markdown(ResultText.Of(result)), Does.Not.Contain($"--{Flag.Name}"));
     }
 
     [Test]
     public void A_tie_names_the_winners_of_a_comparison_and_asks_for_no_release()
     {
-        JudgedStudy judged = Study(10, ("today", 3, 75), ("flags", 2.01, 75), ("release", 2, 75));
+        StudyComparison judged = Study(10, ("today", 3, 75), ("flags", 2.01, 75), ("release", 2, 75));
         TuneChoice choice = Result(judged).Tune!.Overall;
         Assert.That(choice.Decision.Winners, Is.EqualTo(Decision.Of(judged).Winners).And.Exactly(2).Items);
         Assert.That(choice.Set, Is.EqualTo("flags"));
@@ -58,7 +58,7 @@ public sealed class TuneStudyTests
     public void A_change_needs_a_win_over_todays_set_unless_that_is_ruled_out(
         int seeds, double today, double todayTimeouts, double wait, double timeouts, TuneAdvice advice)
     {
-        JudgedStudy judged = Study(seeds, ("today", today, todayTimeouts), ("release", wait, timeouts));
+        StudyComparison judged = Study(seeds, ("today", today, todayTimeouts), ("release", wait, timeouts));
         Assert.That(Result(judged).Tune!.Overall.Advice, Is.EqualTo(advice));
     }
 
@@ -86,7 +86,7 @@ public sealed class TuneStudyTests
         Assert.That(result.Answer, Does.Contain(Constant.Value).And.Contain("49.0 s early"));
     }
 
-    private static ScenarioResult Result(JudgedStudy judged)
+    private static ScenarioResult Result(StudyComparison judged)
     {
         ScenarioResult result = ResultText.WithAnswer(TuneEvaluation.With(SetEvaluation.Of(judged), judged,
             TuneEvaluation.Of(judged, [.. judged.Study.Sets.Skip(1).Select(set =>
@@ -94,10 +94,10 @@ public sealed class TuneStudyTests
         return result;
     }
 
-    private static JudgedStudy Study(int seeds, params (string Set, double Wait, double Timeouts)[] sets) =>
+    private static StudyComparison Study(int seeds, params (string Set, double Wait, double Timeouts)[] sets) =>
         Study(seeds, [Wait], sets);
 
-    private static JudgedStudy Study(int seeds, string[] decides, (string Set, double Wait, double Timeouts)[] sets)
+    private static StudyComparison Study(int seeds, string[] decides, (string Set, double Wait, double Timeouts)[] sets)
     {
         Criteria criteria = Criteria.Usual with { Decides = decides };
         Measurement[] runs =
@@ -112,9 +112,9 @@ public sealed class TuneStudyTests
                        new MetricValue(EpochEnd, set.Set is "early" ? -49 - 0.01 * seed : 0.3)],
                },
         ];
-        return JudgedStudy.Of(runs, criteria) with
+        return StudyComparison.Of(runs, criteria) with
         {
-            Shortlist = Shortlist.Of([Limit], [new RunsThere(JudgedThere.Calm, runs)]),
+            Shortlist = Shortlist.Of([Limit], [new VariantRuns(VariantComparison.Calm, runs)]),
         };
     }
 }

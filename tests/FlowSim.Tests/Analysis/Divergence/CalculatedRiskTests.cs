@@ -29,8 +29,8 @@ public sealed class CalculatedRiskTests
 
         Assert.That(cells[0], Is.EqualTo(ChunksPerSecond * seconds).Within(10).Percent);
         Assert.That(cells[1], Is.EqualTo(1 - Math.Pow(0.9999, cells[0])).Within(1e-4));
-        Assert.That(arm.CalculatedRisk(RateMetrics.Rejoin), Is.EqualTo(new Bounded(cells[1])));
-        Assert.That(arm.CalculatedRisk(RateMetrics.Upgrade), Is.EqualTo(new Bounded(0)));
+        Assert.That(arm.CalculatedRisk(RateMetrics.Rejoin), Is.EqualTo(new CensoredValue(cells[1])));
+        Assert.That(arm.CalculatedRisk(RateMetrics.Upgrade), Is.EqualTo(new CensoredValue(0)));
     }
 
     [Test]

@@ -18,7 +18,7 @@ public sealed class CourseTests
         List<TraceEvent> run = StrategyWorld.Run(spec, observer);
         Measurement measured = observer.Measure(null);
         RuleChange change = measured.Upgrade!.Changes.Single();
-        LayerCourse execution = measured.Upgrade.Layers.Single(layer => layer.Name is "execution");
+        StageTimeline execution = measured.Upgrade.Layers.Single(layer => layer.Name is "execution");
         SimTime lastBefore = run.Where(
             e => e.Notice is Notice.Executed { Result.Height.Value: StrategyWorld.Boundary - 1 }).ElementAt(1).At;
         Assert.Multiple(() =>
@@ -56,7 +56,7 @@ public sealed class CourseTests
     {
         string text = string.Concat(((string[])["Page/timeline.js", "Page/cases.js"]).Select(name =>
         {
-            using StreamReader script = new(typeof(Software).Assembly.GetManifestResourceStream(name)!);
+            using StreamReader script = new(typeof(ReplayChart).Assembly.GetManifestResourceStream(name)!);
             return script.ReadToEnd();
         }));
         foreach (StopCause cause in Enum.GetValues<StopCause>())

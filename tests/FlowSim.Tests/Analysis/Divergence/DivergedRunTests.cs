@@ -8,13 +8,13 @@ public sealed class DivergedRunTests
     public void Two_of_12_runs_differ_from_all_12_whatever_other_strategies_show()
     {
         (string, int)[] hcu = [("hcu", 2), ("hcu", 3), ("hcu", 8), ("hcu", 12)];
-        JudgedMetric alone = Judge(hcu), beside = Judge([.. hcu, ("rolling", 11), ("rolling", 9), ("rolling", 0)]);
+        ComparedMetric alone = Judge(hcu), beside = Judge([.. hcu, ("rolling", 11), ("rolling", 9), ("rolling", 0)]);
 
         Assert.That(alone.Others.Select(one => one.Claim),
-            Is.EqualTo((Claim[])[Claim.Undecided, Claim.Undecided, Claim.Worse]));
+            Is.EqualTo((VerdictKind[])[VerdictKind.Undecided, VerdictKind.Undecided, VerdictKind.Worse]));
         Assert.That(beside.Others[2].AdjustedP, Is.EqualTo(alone.Others[2].AdjustedP));
         Assert.That(beside.Others[2].Difference, Is.EqualTo(alone.Others[2].Difference));
-        Assert.That(beside.ClaimOf(3, 6), Is.EqualTo(Claim.Better));
+        Assert.That(beside.ClaimOf(3, 6), Is.EqualTo(VerdictKind.Better));
     }
 
     [Test]
@@ -29,15 +29,15 @@ public sealed class DivergedRunTests
         Assert.That(ShareOf(unequal), Is.EqualTo(ShareOf(Arm("a", 2))));
 
         static Estimate ShareOf(Measurement[] some) =>
-            SetFigure.Of(new SetOfRuns("a", some), WindowMetrics.Diverged).Estimate!;
+            SetEstimate.Of(new SetSample("a", some), WindowMetrics.Diverged).Estimate!;
     }
 
     private static Measurement[] Arm(string set, int diverged) =>
         MadeUpArms.Arm(set, Enumerable.Range(0, 12).Select(seed => (seed < diverged ? 0.2 : 0, 0.0)));
 
-    private static JudgedMetric Judge((string Strategy, int Diverged)[] arms)
+    private static ComparedMetric Judge((string Strategy, int Diverged)[] arms)
     {
-        JudgedStudy study = MadeUpArms.Judge([.. arms.Select(arm => Arm(arm.ToString(), arm.Diverged))]);
+        StudyComparison study = MadeUpArms.Judge([.. arms.Select(arm => Arm(arm.ToString(), arm.Diverged))]);
         var counts = study.Runs.ToDictionary(
             run => run.Key, run => new RateCount(run[WindowMetrics.Diverged.Name] > 0 ? 1 : 0, 1, 0));
         return study.DivergedRuns(counts, [.. arms.Select(arm => arm.Strategy)]);

@@ -28,9 +28,9 @@ public sealed class DivergenceRateTests
         RoleDivergence Executors(int seconds) =>
             Simulated(Restored.But(Lasting(220, seconds))).Result.Arms[0].Of(Role.Execution)!;
         Assert.That(Executors(150).TimesToDetection,
-            Has.Count.EqualTo(2).And.All.Matches<Bounded>(time => time is { Bound: Bound.AtLeast, Value: < 35 }));
+            Has.Count.EqualTo(2).And.All.Matches<CensoredValue>(time => time is { Bound: CensoringKind.AtLeast, Value: < 35 }));
         Assert.That(Executors(220).TimesToDetection,
-            Has.Count.EqualTo(2).And.All.Matches<Bounded>(time => time is { Bound: Bound.None, Value: > 35 }));
+            Has.Count.EqualTo(2).And.All.Matches<CensoredValue>(time => time is { Bound: CensoringKind.None, Value: > 35 }));
     }
 
     [Test, Long]

@@ -51,7 +51,7 @@ internal sealed class DivergenceResultTests
         {
             Values = [new("recovered-outages", outages), new("outage-time", 140 * outages),
                 new(DivergenceMetrics.SealingLost.Name, 140 * outages)],
-            Upgrade = new UpgradeCourse(At(500), [], [new LayerCourse("sealing", stalls, stalls)]),
+            Upgrade = new UpgradeTimeline(At(500), [], [new StageTimeline("sealing", stalls, stalls)]),
             Health = new Health { Repairs = stalls },
         });
         Assert.That(DivergenceText.Failures(result, isShort: true),
@@ -97,7 +97,7 @@ internal sealed class DivergenceResultTests
         Outage[] stall = [new Outage(At(300), At(450))];
         DivergenceArm arm = Result(Run([]) with
         {
-            Upgrade = new UpgradeCourse(At(500), [], [new LayerCourse("finality", stall, stall)]),
+            Upgrade = new UpgradeTimeline(At(500), [], [new StageTimeline("finality", stall, stall)]),
         }).Arms[0];
         Assert.That((arm.RunsHalted.Events, arm.Halts.Single().Kind), Is.EqualTo((1, HaltKind.Resumed)));
     }
@@ -120,7 +120,7 @@ internal sealed class DivergenceResultTests
         Assert.That((result.Arms[0].Runs, result.Arms[0].ForkedRuns, result.Arms[0].Cases.Count),
             Is.EqualTo((0, 1, 0)));
         using StringWriter text = new();
-        StatementWriter.WriteTerminal(text, UpgradeEvidence.Of(result, isShort: true), null);
+        ComposedAnswerWriter.WriteTerminal(text, UpgradeEvidence.Of(result, isShort: true), null);
         Assert.That(text.ToString(), Does.Contain("[fork]"));
     }
 
@@ -130,16 +130,16 @@ internal sealed class DivergenceResultTests
         // Detected after 10, 40 and 50 s; undetected for 20 s. Survival: 3/4 at 10 s, 3/8 at 40 s.
         RoleDivergence role = Result(Run([Detected(1, 10), Case(CaseKind.Upgrade, 200, 380, node: 2), Detected(3, 40),
             Detected(4, 50)], end: 400)).Arms[0].Of(Role.Execution)!;
-        Assert.That(role.MedianTimeToDetection, Is.EqualTo(new Bounded(40, Bound.None)));
+        Assert.That(role.MedianTimeToDetection, Is.EqualTo(new CensoredValue(40, CensoringKind.None)));
         Assert.That(Result(Run([Case(CaseKind.Upgrade, 200, 370)], end: 400)).Arms[0].Of(Role.Execution)!
-            .MedianTimeToDetection, Is.EqualTo(new Bounded(30, Bound.AtLeast)));
+            .MedianTimeToDetection, Is.EqualTo(new CensoredValue(30, CensoringKind.AtLeast)));
 
         DivergenceCase repaired = Case(CaseKind.Upgrade, 200) with
         {
             Divergence = new NodeDivergence(At(210), 7) { RepairedAt = At(230) },
         };
         Assert.That(Result(Run([repaired])).Arms[0].Of(Role.Execution)!.MedianTimeToDetection,
-            Is.EqualTo(new Bounded(20, Bound.AtLeast)));
+            Is.EqualTo(new CensoredValue(20, CensoringKind.AtLeast)));
 
         static DivergenceCase Detected(int node, long after) => Case(CaseKind.Upgrade, 200, node: node) with
         {
@@ -160,9 +160,9 @@ internal sealed class DivergenceResultTests
                         (CaseKind)random.Next(6), 200, random.Next(8) == 0 ? 210 : null, node))],
                     haltedAt: random.Next(6) == 0 ? 300 : null, seed: (ulong)seed,
                     set: FormattableString.Invariant($"strategy-number-{arm}"))]);
-            Statement statement = UpgradeEvidence.Of(result, isShort: true);
+            ComposedAnswer statement = UpgradeEvidence.Of(result, isShort: true);
             using StringWriter terminal = new();
-            StatementWriter.WriteTerminal(terminal, statement, null);
+            ComposedAnswerWriter.WriteTerminal(terminal, statement, null);
             Assert.That(terminal.ToString().Split('\n'), Has.All.Length.AtMost(100));
             DivergenceArm[] halted = [.. result.Arms.Where(arm => arm.Halts.Count > 0)];
             Assert.That(statement.Lines.Any(line => line.Contains("inalization halted", StringComparison.Ordinal)),

@@ -62,7 +62,7 @@ public sealed class ExposureTests
         Assert.That(kinds.Rows.Skip(1).Sum(row => double.Parse(row[1].TrimStart('≥'),
             CultureInfo.InvariantCulture)), Is.EqualTo(diverged / 4.0).Within(0.11), "the rows add up");
         Assert.That(answer.Table.Blocks.RowsOf(ExposureMetrics.Risk.Metric.Name)[0].Value,
-            Does.Contain(Prose.Say($"{risk * exposed.Length:0} of {exposed.Length}").Text));
+            Does.Contain(RichText.Say($"{risk * exposed.Length:0} of {exposed.Length}").Text));
         Assert.That(answer.Text, Does.Not.Contain("rejoin"));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "risk-per-start.svg")),
             Does.Contain("formula").And.Contain("1 min").And.Contain("1 d"));
@@ -262,7 +262,7 @@ public sealed class ExposureTests
                 faults: [ { crash: { role: execution, count: 1 }, during: 30s..10m } ]
                 upgrade-study: { strategies: [hcu], rollout: { over: 90s }, change: { chunks-affected: 100% } }
             """, "--seeds", "2").Arm("hcu").Exposure!;
-        Assert.That((exposure.Diverged.Bound, exposure.Risk), Is.EqualTo((Bound.AtLeast, (KindRate?)null)));
+        Assert.That((exposure.Diverged.Bound, exposure.Risk), Is.EqualTo((CensoringKind.AtLeast, (KindRate?)null)));
     }
 
     [Test, Long]

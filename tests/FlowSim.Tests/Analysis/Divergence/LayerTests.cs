@@ -3,11 +3,11 @@ namespace FlowSim.Tests.Divergence;
 /// <summary>When finality, execution and sealing are out of normal: a block a second, executed at once.</summary>
 public sealed class LayerTests
 {
-    private Layer finality = new();
-    private Layer execution = new();
+    private StageProgress finality = new();
+    private StageProgress execution = new();
 
     [SetUp]
-    public void Begin() => execution = new Layer(finality = new Layer());
+    public void Begin() => execution = new StageProgress(finality = new StageProgress());
 
     [Test]
     public void What_keeps_up_is_never_out_of_normal()
@@ -15,7 +15,7 @@ public sealed class LayerTests
         for (ulong height = 1; height <= 200; height++) Final(height, height);
         for (ulong height = 1; height <= 196; height++) Executed(height, height + 4);
         Assert.That(finality.Outages(At(201)).Concat(execution.Outages(At(201))), Is.Empty);
-        Assert.That(Outage.Total([], At(201)), Is.EqualTo(new Bounded(0)));
+        Assert.That(Outage.Total([], At(201)), Is.EqualTo(new CensoredValue(0)));
     }
 
     /// <summary>Execution pauses for 60 s, and then takes half a second a block: it moves at 160 s, and is
@@ -30,9 +30,9 @@ public sealed class LayerTests
             Executed(height, height <= 100 ? height : Math.Max(height, 160 + (height - 100) / 2.0));
         }
 
-        Assert.That(execution.Lost(At(seconds)), Is.EqualTo(new Bounded(50.5)));
+        Assert.That(execution.Lost(At(seconds)), Is.EqualTo(new CensoredValue(50.5)));
         Assert.That(execution.Outages(At(seconds)), Is.EqualTo(new[] { new Outage(At(100), At(209.5)) }));
-        Assert.That(Outage.Total(execution.Outages(At(seconds)), At(seconds)), Is.EqualTo(new Bounded(109.5)));
+        Assert.That(Outage.Total(execution.Outages(At(seconds)), At(seconds)), Is.EqualTo(new CensoredValue(109.5)));
         Assert.That(finality.Outages(At(seconds)), Is.Empty);
     }
 
@@ -41,8 +41,8 @@ public sealed class LayerTests
     {
         for (ulong height = 1; height <= 200; height++) Final(height, height);
         for (ulong height = 1; height <= 130; height++) Executed(height, height <= 100 ? height : height + 60);
-        Assert.That(execution.Lost(At(191)).Bound, Is.EqualTo(Bound.None));
-        Assert.That(Outage.Total(execution.Outages(At(191)), At(191)), Is.EqualTo(new Bounded(91, Bound.AtLeast)));
+        Assert.That(execution.Lost(At(191)).Bound, Is.EqualTo(CensoringKind.None));
+        Assert.That(Outage.Total(execution.Outages(At(191)), At(191)), Is.EqualTo(new CensoredValue(91, CensoringKind.AtLeast)));
     }
 
     /// <summary>A block in nine seconds is no standstill, and not the usual rate.</summary>

@@ -18,10 +18,10 @@ internal static class MadeUpArms
         }),
     ];
 
-    public static JudgedStudy Judge(params Measurement[][] arms) =>
-        JudgedStudy.Of([.. arms.SelectMany(arm => arm)], Primary);
+    public static StudyComparison Judge(params Measurement[][] arms) =>
+        StudyComparison.Of([.. arms.SelectMany(arm => arm)], Primary);
 
     /// <summary>The paired difference of the second arm from the first.</summary>
     public static Estimate Difference(Measurement[] first, Measurement[] second, MetricDefinition metric) =>
-        Differences.Of(new SetOfRuns("b", second), new SetOfRuns("a", first), first.Length, metric, 0).Typical!;
+        Differences.Of(new SetSample("b", second), new SetSample("a", first), first.Length, metric, 0).Typical!;
 }

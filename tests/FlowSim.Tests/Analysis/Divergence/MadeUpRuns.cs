@@ -25,7 +25,7 @@ internal static class MadeUpRuns
         return new Measurement(new RunKey("made-up", set, seed), [], new DurationHistogram(), new ViewSeries(1, []))
         {
             Halted = haltedAt is { } halt ? new Halt(At(halt), null) : null,
-            Upgrade = new UpgradeCourse(At(end), [], [new LayerCourse("finality", stalls, stalls)]),
+            Upgrade = new UpgradeTimeline(At(end), [], [new StageTimeline("finality", stalls, stalls)]),
             Divergence = new DivergenceLog(cases, [], null),
         };
     }

@@ -261,6 +261,6 @@ public sealed class OutcomeTests
     {
         public long Count { get; private set; }
 
-        public void On(Scene scene, in TraceEvent entry) => Count += entry.Notice is Notice.Installed ? 1 : 0;
+        public void On(ObservedState scene, in TraceEvent entry) => Count += entry.Notice is Notice.Installed ? 1 : 0;
     }
 }

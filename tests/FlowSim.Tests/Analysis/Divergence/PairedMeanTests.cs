@@ -17,7 +17,7 @@ public sealed class PairedMeanTests
     [TestCase(7, 400)]
     public void For_zeros_and_ones_the_interval_is_Clopper_Pearson(int ones, int all)
     {
-        Estimate mean = BoundedMean.Of([.. Enumerable.Range(0, all).Select(i => i < ones ? 1.0 : 0)], 0, 1, "")!;
+        Estimate mean = CensoredMean.Of([.. Enumerable.Range(0, all).Select(i => i < ones ? 1.0 : 0)], 0, 1, "")!;
         Estimate exact = Proportion.Exact(ones, all);
         Assert.That((double[])[mean.Value, mean.Low, mean.High],
             Is.EqualTo((double[])[exact.Value, exact.Low, exact.High]).Within(1e-6));
@@ -76,8 +76,8 @@ public sealed class PairedMeanTests
             bool[] losses = [.. Enumerable.Range(0, 100).Select(_ => random.Next(9) < 2)];
             Measurement[] first = Arm("a", losses.Select(loses => (loses ? 0 : 2 / 7.0, 0.0)));
             Measurement[] second = Arm("b", losses.Select(loses => (loses ? 1 : 0.0, 0.0)));
-            return Enumerable.Range(1, 10).Any(look => Differences.Of(new SetOfRuns("b", second[..(10 * look)]),
-                new SetOfRuns("a", first[..(10 * look)]), 10 * look, WindowMetrics.Diverged, 0.01).P <= 0.01);
+            return Enumerable.Range(1, 10).Any(look => Differences.Of(new SetSample("b", second[..(10 * look)]),
+                new SetSample("a", first[..(10 * look)]), 10 * look, WindowMetrics.Diverged, 0.01).P <= 0.01);
         });
         Assert.That(wrong, Is.AtMost(0.03 * Studies));
     }
@@ -96,7 +96,7 @@ public sealed class PairedMeanTests
     [Test]
     public void A_halt_eliminates_no_arm_and_a_rare_one_does_not_prolong_the_study()
     {
-        JudgedStudy judged = Judge(Arm("today", Enumerable.Repeat((0.75, 0.0), 20)),
+        StudyComparison judged = Judge(Arm("today", Enumerable.Repeat((0.75, 0.0), 20)),
             Arm("safe", Enumerable.Range(0, 20).Select(i => (0.0, i == 0 ? 1.0 : 0))));
         ScenarioResult result = SetEvaluation.Of(judged);
         Assert.That(result.Decision!.Winners, Is.EqualTo((string[])["safe"]));
@@ -120,16 +120,16 @@ public sealed class PairedMeanTests
     {
         Measurement[] today = Arm("today", Enumerable.Repeat((0.1, 0.0), 12));
         IEnumerable<(double, double)> none = Enumerable.Repeat((0.0, 0.0), 12);
-        Assert.That(Judge(today, Arm("lucky", none)).Metrics[0].Others[0].Claim, Is.EqualTo(Claim.Undecided));
+        Assert.That(Judge(today, Arm("lucky", none)).Metrics[0].Others[0].Claim, Is.EqualTo(VerdictKind.Undecided));
         Assert.That(Judge(today, Arm("proven", none, isRuledOut: true)).Metrics[0].Others[0].Claim,
-            Is.EqualTo(Claim.Better));
+            Is.EqualTo(VerdictKind.Better));
     }
 
     private static IEnumerable<string> PoolNames() => Pools.Keys;
 
     private static bool HasVerdict(Pair[] sample) => Judge(Arm("a", sample.Select(pair => pair.First)),
             Arm("b", sample.Select(pair => pair.Second))).Metrics.Take(2)
-        .Any(metric => metric.Others[0].Claim is Claim.Better or Claim.Worse);
+        .Any(metric => metric.Others[0].Claim is VerdictKind.Better or VerdictKind.Worse);
 
     /// <summary>Simulated pairs of each arm with the first, and a made-up pool in which a rare disaster outweighs a
     /// common gain.</summary>

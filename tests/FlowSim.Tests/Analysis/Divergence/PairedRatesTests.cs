@@ -15,10 +15,10 @@ public sealed class PairedRatesTests
     public void A_rate_is_a_ratio_of_sums_and_so_is_its_difference()
     {
         RateCount[] set = [new(1, 1, 0), new(0, 9, 0), None], other = [new(0, 2, 0), None, new(1, 2, 1)];
-        Assert.That(SetFigure.Of(Set("a", set), Rejoin).Estimate!.Value, Is.EqualTo(0.1));
-        Assert.That(SetFigure.Of(Set("b", other), Rejoin).Estimate!.Span, Is.EqualTo((0.25, 0.5)));
+        Assert.That(SetEstimate.Of(Set("a", set), Rejoin).Estimate!.Value, Is.EqualTo(0.1));
+        Assert.That(SetEstimate.Of(Set("b", other), Rejoin).Estimate!.Span, Is.EqualTo((0.25, 0.5)));
         Differences gap = Gap([.. set.Zip(other)]);
-        Assert.That((gap.Unpaired, gap.Typical!.Bound), Is.EqualTo((0, Bound.AtMost)));
+        Assert.That((gap.Unpaired, gap.Typical!.Bound), Is.EqualTo((0, CensoringKind.AtMost)));
         Assert.That(gap.Typical.Value, Is.EqualTo(0.1 - 0.25).Within(1e-12));
     }
 
@@ -68,7 +68,7 @@ public sealed class PairedRatesTests
         Differences[] gaps = Sampled(30, random => Poisson.Sample(random, 3) is var total
             ? (Drawn(random, total, 0.5), Drawn(random, total, 0))
             : default);
-        Assert.That(gaps.Count(gap => gap.P <= Judgement.Alpha), Is.AtLeast(0.9 * Samples));
+        Assert.That(gaps.Count(gap => gap.P <= EquivalenceTest.Alpha), Is.AtLeast(0.9 * Samples));
     }
 
     private static void AssertCovers(int seeds, double truth, Func<Random, (RateCount, RateCount)> pair)
@@ -76,7 +76,7 @@ public sealed class PairedRatesTests
         Differences[] gaps = Sampled(seeds, pair);
         Assert.That(gaps.Count(gap => gap.Typical!.Low <= truth && truth <= gap.Typical.High),
             Is.AtLeast(0.95 * Samples));
-        if (truth == 0) Assert.That(gaps.Count(gap => gap.P <= Judgement.Alpha), Is.AtMost(Judgement.Alpha * Samples));
+        if (truth == 0) Assert.That(gaps.Count(gap => gap.P <= EquivalenceTest.Alpha), Is.AtMost(EquivalenceTest.Alpha * Samples));
     }
 
     /// <summary>The differences of samples in which both sets have a case.</summary>
@@ -95,7 +95,7 @@ public sealed class PairedRatesTests
         Set("a", pairs.Select(pair => pair.Set)), Set("b", pairs.Select(pair => pair.Other)), pairs.Length, Rejoin,
         0.01);
 
-    private static SetOfRuns Set(string name, IEnumerable<RateCount> counts)
+    private static SetSample Set(string name, IEnumerable<RateCount> counts)
     {
         (DurationHistogram times, ViewSeries views) = (new(), new(1, []));
         return new(name,

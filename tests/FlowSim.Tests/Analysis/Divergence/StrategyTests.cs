@@ -158,7 +158,7 @@ public sealed class StrategyTests
     private static Seen Watch(PlannedRun run)
     {
         var kind = new OutcomeKind("compared", "blocks", "Executed blocks.",
-            () => new Comparison(new Luck(run.Spec.Seed).For("sensitive chunk")));
+            () => new Comparison(new KeyedRandom(run.Spec.Seed).For("sensitive chunk")));
         Comparison? comparison = null;
         var observer = new DivergenceObserver(run.Spec,
             [kind with { Make = () => comparison = (Comparison)kind.Make() }]);
@@ -175,13 +175,13 @@ public sealed class StrategyTests
     private readonly record struct Seen(int Blocks, int InOwnWay, int Exposed, int Wrong);
 
     /// <summary>Holds what the recorder says of an executed block against the node's own result.</summary>
-    private sealed class Comparison(Luck.Purpose sensitivity) : IOutcome
+    private sealed class Comparison(KeyedRandom.Purpose sensitivity) : IOutcome
     {
         public Seen Seen { get; private set; }
 
         public long Count => Seen.Blocks;
 
-        public void Executed(Scene scene, in ExecutedBlock execution)
+        public void Executed(ObservedState scene, in ExecutedBlock execution)
         {
             ResultFacts facts = execution.Facts;
             Behaviour said = scene.BehaviourOf(execution.Node, facts.Result);

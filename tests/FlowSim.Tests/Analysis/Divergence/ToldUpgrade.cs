@@ -9,7 +9,7 @@ namespace FlowSim.Tests.Divergence;
 internal sealed class ToldUpgrade
 {
     private readonly DivergenceObserver observer;
-    private readonly Luck.Purpose sensitivity;
+    private readonly KeyedRandom.Purpose sensitivity;
     private readonly Dictionary<(int Node, BlockId Block), ExecutionResult> results = [];
     private readonly Dictionary<BlockId, Block> blocks = [];
     private Seal seal = SomeChain.RootSeal;
@@ -26,7 +26,7 @@ internal sealed class ToldUpgrade
                 Specified = specified,
             },
         };
-        sensitivity = new Luck(seed).For("sensitive chunk");
+        sensitivity = new KeyedRandom(seed).For("sensitive chunk");
         observer = new DivergenceObserver(spec, kinds);
         Kinds = kinds ?? OutcomeCatalogue.All;
         Head = SomeChain.Root;

@@ -25,7 +25,7 @@ public sealed class StepSeriesTests
     public void A_course_unpacks_as_it_was()
     {
         RecordedTimeline course = new() { EndedAt = SimTime.FromSeconds(50) };
-        course.Events.Add(new TimelineEvent(new SimTime(7), LandmarkKind.ProtocolVersion, 408, 3, ulong.MaxValue));
+        course.Events.Add(new TimelineEvent(new SimTime(7), TimelineEventKind.ProtocolVersion, 408, 3, ulong.MaxValue));
         foreach ((int at, int leader) in new[] { (0, -1), (1, 300), (30, 2) })
             course.Leaders.Add(SimTime.FromSeconds(at), leader);
 

@@ -12,9 +12,9 @@ public sealed class ArrivalTests
         Measurement measured = run.End(52);
         using (Assert.EnterMultipleScope())
         {
-            Assert.That(measured.Find("wait-to-finality-p50"), Is.EqualTo(new Bounded(2.5)));
+            Assert.That(measured.Find("wait-to-finality-p50"), Is.EqualTo(new CensoredValue(2.5)));
             Assert.That(measured["wait-to-finality-p99"], Is.EqualTo(2.99).Within(1e-9));
-            Assert.That(measured.Find("wait-over-10s"), Is.EqualTo(new Bounded(0)));
+            Assert.That(measured.Find("wait-over-10s"), Is.EqualTo(new CensoredValue(0)));
             Assert.That(measured["wait-to-seal-p50"], Is.Null, "there is no pipeline");
         }
     }
@@ -53,10 +53,10 @@ public sealed class ArrivalTests
         double median = 10 + (80 - before) / 2;
         using (Assert.EnterMultipleScope())
         {
-            Assert.That(measured.Find("wait-to-finality-p50"), Is.EqualTo(new Bounded(median, Bound.AtLeast)));
+            Assert.That(measured.Find("wait-to-finality-p50"), Is.EqualTo(new CensoredValue(median, CensoringKind.AtLeast)));
             Assert.That(measured.Find("wait-to-finality-p99"),
-                Is.EqualTo(new Bounded(90 - (80 + before) / 100, Bound.AtLeast)));
-            Assert.That(measured.Find("wait-over-10s"), Is.EqualTo(new Bounded(80 / (80 + before))));
+                Is.EqualTo(new CensoredValue(90 - (80 + before) / 100, CensoringKind.AtLeast)));
+            Assert.That(measured.Find("wait-over-10s"), Is.EqualTo(new CensoredValue(80 / (80 + before))));
         }
     }
 
@@ -70,7 +70,7 @@ public sealed class ArrivalTests
 
         ObservedRun stuck = new(warmup: 10);
         for (ulong view = 1; view <= 5; view++) Decide(stuck, view, view, view + 2);
-        Assert.That(stuck.End(85).Find("wait-to-finality-p50"), Is.EqualTo(new Bounded(45, Bound.AtLeast)));
+        Assert.That(stuck.End(85).Find("wait-to-finality-p50"), Is.EqualTo(new CensoredValue(45, CensoringKind.AtLeast)));
     }
 
     /// <summary>Blocks of abandoned views take nobody along, nor does a block that nobody was seen to build.</summary>

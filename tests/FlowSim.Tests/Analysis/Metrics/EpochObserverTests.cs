@@ -45,7 +45,7 @@ internal sealed class EpochObserverTests
         (int Node, ulong Key, bool HasShare)[] after, params NodeFault[] faults)
     {
         RunSpec spec = FiveRoles.Spec with { NodeFaults = faults };
-        BeaconKeyWatch keys = new(spec, new CourseRecorder(new NodeDirectory(spec)));
+        BeaconKeyWatch keys = new(spec, new TimelineRecorder(new NodeDirectory(spec)));
         var observer = new EpochObserver(spec);
         observer.Use(keys);
         keys.Follow(SomeEpochs.In(EpochPhase.Setup).Epochs, SimTime.Zero);

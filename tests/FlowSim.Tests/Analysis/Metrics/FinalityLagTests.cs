@@ -23,7 +23,7 @@ public sealed class FinalityLagTests
         run.Finalize(0, 1, 1);
         run.Enter(0, 1, 4, 1);
         run.Enter(0, 2, 30, 4);
-        Assert.That(run.End(99).Find("finality-lag-max"), Is.EqualTo(new Bounded(29, Bound.AtLeast)));
+        Assert.That(run.End(99).Find("finality-lag-max"), Is.EqualTo(new CensoredValue(29, CensoringKind.AtLeast)));
     }
 
     [Test]

@@ -43,11 +43,11 @@ public sealed class NodeFateTests
 
         NodeFate fate = run.Health!.Nodes!.Single();
         TimelineEvent closed =
-            RecordedTimeline.Of(run.Course)!.Events.Last(entry => entry.Kind is LandmarkKind.CaughtUp);
+            RecordedTimeline.Of(run.Course)!.Events.Last(entry => entry.Kind is TimelineEventKind.CaughtUp);
         Assert.That((Strings.NameOf(fate.Kind), fate.Ending, fate.BackAt?.TotalSeconds),
             Is.EqualTo((kind, FateEnding.CaughtUp, 50)));
         Assert.That(fate.EndedAt!.Value.TotalSeconds, Is.EqualTo(closed.At.TotalSeconds).Within(0.001));
-        Assert.That(run.Find("catch-up-time"), Is.EqualTo(new Bounded(fate.CatchUp!.Value.TotalSeconds)));
+        Assert.That(run.Find("catch-up-time"), Is.EqualTo(new CensoredValue(fate.CatchUp!.Value.TotalSeconds)));
     }
 
     [Test]
@@ -70,7 +70,7 @@ public sealed class NodeFateTests
         Measurement offline =
             StalledRun.Simulate("faults: [ { crash: { nodes: [execution-001] }, during: 10s.. } ]", 30);
 
-        Assert.That(behind.Find("catch-up-time"), Is.EqualTo(new Bounded(30, Bound.AtLeast)));
+        Assert.That(behind.Find("catch-up-time"), Is.EqualTo(new CensoredValue(30, CensoringKind.AtLeast)));
         Assert.That(Told(behind), Is.EqualTo("node execution-001 was back at 20 s and had not caught up by the end"));
         Assert.That(offline["catch-up-time"], Is.Null);
         Assert.That(Told(offline), Is.EqualTo("node execution-001 stayed offline"));
@@ -86,7 +86,7 @@ public sealed class NodeFateTests
         NodeFate fate = run.Health!.Nodes!.Single();
         FateEnding ending = diverges ? FateEnding.Diverged : FateEnding.CaughtUp;
         Assert.That((fate.Node, fate.Kind, fate.Ending), Is.EqualTo(("execution-003", FateKind.Restored, ending)));
-        Assert.That(run.Find("catch-up-time")!.Value.Bound, Is.EqualTo(diverges ? Bound.AtLeast : Bound.None));
+        Assert.That(run.Find("catch-up-time")!.Value.Bound, Is.EqualTo(diverges ? CensoringKind.AtLeast : CensoringKind.None));
     }
 
     [Test]

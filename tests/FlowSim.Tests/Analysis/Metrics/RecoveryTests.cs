@@ -33,16 +33,16 @@ public sealed class RecoveryTests
         Measurement measured = run.End(100);
         using (Assert.EnterMultipleScope())
         {
-            Assert.That(measured.Find("recovery-time"), Is.EqualTo(new Bounded(least, Bound.AtLeast)));
+            Assert.That(measured.Find("recovery-time"), Is.EqualTo(new CensoredValue(least, CensoringKind.AtLeast)));
             Assert.That(measured["unrecovered"], Is.EqualTo(1));
         }
     }
 
-    [TestCase(-7, 0.5, 100, 7, Bound.None)]
-    [TestCase(0.3, 0.5, 100, 0, Bound.None, Description = "never ahead")]
-    [TestCase(-1, -4, 900, 1, Bound.None, Description = "a lead long after the recovery is noise")]
-    [TestCase(9, 0.5, 40, 0, Bound.AtLeast, Description = "it may still come")]
-    public void OvershootIsTheLargestLeadAfterTheFault(double first, double last, int end, double lead, Bound bound)
+    [TestCase(-7, 0.5, 100, 7, CensoringKind.None)]
+    [TestCase(0.3, 0.5, 100, 0, CensoringKind.None, Description = "never ahead")]
+    [TestCase(-1, -4, 900, 1, CensoringKind.None, Description = "a lead long after the recovery is noise")]
+    [TestCase(9, 0.5, 40, 0, CensoringKind.AtLeast, Description = "it may still come")]
+    public void OvershootIsTheLargestLeadAfterTheFault(double first, double last, int end, double lead, CensoringKind bound)
     {
         var run = new ObservedRun(cuts: Cut);
         Observe(run, from: 3, to: 9, error: -20);
@@ -50,27 +50,27 @@ public sealed class RecoveryTests
         Observe(run, from: 21, to: 25, error: first);
         Observe(run, from: 26, to: end - 5, error: 0.5);
         Observe(run, from: end - 4, to: end - 1, error: last);
-        Assert.That(run.End(end).Find("overshoot"), Is.EqualTo(new Bounded(lead, bound)));
+        Assert.That(run.End(end).Find("overshoot"), Is.EqualTo(new CensoredValue(lead, bound)));
     }
 
     /// <summary>The error falls by 1/64 s per view, so it takes 160 views to cross the band.</summary>
-    [TestCase(600, 4, Bound.None)]
-    [TestCase(341, 3, Bound.AtLeast, Description = "the lead still grows")]
-    public void ASlowControllerOvershootsAfterItsRecovery(int end, double lead, Bound bound)
+    [TestCase(600, 4, CensoringKind.None)]
+    [TestCase(341, 3, CensoringKind.AtLeast, Description = "the lead still grows")]
+    public void ASlowControllerOvershootsAfterItsRecovery(int end, double lead, CensoringKind bound)
     {
         var run = new ObservedRun(cuts: Cut);
         Observe(run, from: 11, to: 11, error: 0);
         for (int view = 12; view < end; view++) Observe(run, view, view, Math.Abs(view - 404) / 64.0 - 4);
         Measurement measured = run.End(end);
         Assert.That(measured["unrecovered"], Is.Zero);
-        Assert.That(measured.Find("overshoot"), Is.EqualTo(new Bounded(lead, bound)));
+        Assert.That(measured.Find("overshoot"), Is.EqualTo(new CensoredValue(lead, bound)));
     }
 
-    [TestCase("recovery-time", Claim.Better)]
-    [TestCase("overshoot", Claim.Better)]
-    [TestCase("view-time-p50", Claim.Differs)]
-    public void ASetThatStalledLongerCanStillRecoverBetter(string metric, Claim verdict) =>
-        Assert.That(Standstill.Reserved(Claim.Better, MetricCatalogue.Named(metric), longer: 1), Is.EqualTo(verdict));
+    [TestCase("recovery-time", VerdictKind.Better)]
+    [TestCase("overshoot", VerdictKind.Better)]
+    [TestCase("view-time-p50", VerdictKind.Differs)]
+    public void ASetThatStalledLongerCanStillRecoverBetter(string metric, VerdictKind verdict) =>
+        Assert.That(StallGuard.Reserved(VerdictKind.Better, MetricCatalogue.Named(metric), longer: 1), Is.EqualTo(verdict));
 
     [Test]
     public void WithoutAFaultThatEndsThereIsNothingToRecoverFrom()

@@ -92,14 +92,14 @@ public sealed class ScheduleMetricTests
 
     /// <summary>A run that ends while the network falls behind says how long it was, and not how far behind it gets.
     /// </summary>
-    [TestCase(9, Bound.AtLeast)]
-    [TestCase(3, Bound.None)]
-    public void WhoStillFallsBehindWasBehindByAtLeastThat(double last, Bound bound)
+    [TestCase(9, CensoringKind.AtLeast)]
+    [TestCase(3, CensoringKind.None)]
+    public void WhoStillFallsBehindWasBehindByAtLeastThat(double last, CensoringKind bound)
     {
         var run = new ObservedRun();
         Observe(run, 1, 1, 8);
         Observe(run, 2, 2, last);
-        Assert.That(run.End(3).Find("controller-error-max"), Is.EqualTo(new Bounded(Math.Max(8, last), bound)));
+        Assert.That(run.End(3).Find("controller-error-max"), Is.EqualTo(new CensoredValue(Math.Max(8, last), bound)));
     }
 
     [Test]

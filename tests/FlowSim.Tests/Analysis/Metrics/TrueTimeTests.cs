@@ -31,7 +31,7 @@ public sealed class TrueTimeTests
         // The picture is drawn from a stored record.
         RunRecord record = new("id", "build", "digest", [], wrong.Health!.End!.Value.Nanoseconds, 1, 1, 1, wrong);
         Measurement stored = RecordText.Read(RecordText.Write(record), wrong.Key).Measurement;
-        OverlaidSet drawn = OverlaidSet.Of(SetOfRuns.Group([stored])[0], from: 400, until: 500);
+        OverlaidSet drawn = OverlaidSet.Of(SetSample.Group([stored])[0], from: 400, until: 500);
         Assert.That(drawn.Errors, Is.All.EqualTo(8).Within(1));
     }
 

@@ -30,8 +30,8 @@ public sealed class ViewMetricTests
         Measurement measured = run.End(50);
         using (Assert.EnterMultipleScope())
         {
-            Assert.That(measured.Find("mean-view-time"), Is.EqualTo(new Bounded(50, Bound.AtLeast)));
-            Assert.That(measured.Find("view-time-p50"), Is.EqualTo(new Bounded(50, Bound.AtLeast)));
+            Assert.That(measured.Find("mean-view-time"), Is.EqualTo(new CensoredValue(50, CensoringKind.AtLeast)));
+            Assert.That(measured.Find("view-time-p50"), Is.EqualTo(new CensoredValue(50, CensoringKind.AtLeast)));
             Assert.That(measured["views-left-by-tc"], Is.Null);
             Assert.That(measured.Views.Rows[0].DurationSeconds, Is.NaN);
         }

@@ -102,7 +102,7 @@ public sealed class ControllerChartTests
     public void A_band_ends_when_most_runs_have_ended()
     {
         Measurement[] runs = [.. ((int[])[100, 101, 102, 300, 400]).Select((views, i) => Noisy("a", (ulong)i, views))];
-        Lanes lanes = Lanes.Of(runs)!;
+        TimeSeriesChart lanes = TimeSeriesChart.Of(runs)!;
         Assert.That(lanes.Seconds, Is.InRange(101, 106));
         Assert.That(lanes.Sets[0].Later, Does.Contain("2 of 5"));
     }
@@ -112,7 +112,7 @@ public sealed class ControllerChartTests
     {
         Measurement run = Noisy("a", 1, 400);
         ViewRow[] rows = [.. run.Views.Rows.Select(row => row with { DurationSeconds = row.View % 5 == 0 ? 0 : 1 })];
-        int?[] band = Lanes.Of([run with { Views = new ViewSeries(1, rows) }])!.Sets[0].Levels[0].Bands[0];
+        int?[] band = TimeSeriesChart.Of([run with { Views = new ViewSeries(1, rows) }])!.Sets[0].Levels[0].Bands[0];
         Assert.That(band.Chunk(3).Select(column => column[1]), Is.All.EqualTo(800));
     }
 
@@ -142,11 +142,11 @@ public sealed class ControllerChartTests
                    (IReadOnlyList<FactorLevel>)[new("KI", $"{ki}", ki), new("KP", $"{kp}", kp)]),
         ];
         Measurement[] runs = [.. sets.Select(set => Noisy(set.Set, 1, 6_500))];
-        var judged = JudgedStudy.Of(runs, new Criteria([ViewTimes.Mean.Name], new Dictionary<string, Margin>()));
+        var judged = StudyComparison.Of(runs, new Criteria([ViewTimes.Mean.Name], new Dictionary<string, Margin>()));
         Controller chart = new(ControllerRuns.Of(runs.Select(run => (run, (RunSpec?)null)))!);
         PageScenario page = new PageScenario("sweep", "", judged.Study.Sets, new PageCommand("s.yaml", ""),
             [.. PageScenario.PicturesOf(judged, runs, null), chart, Sliders.Of(sets)!],
-            Margins.Of(judged, new HashSet<string>())).With(SetEvaluation.Of(judged), judged);
+            EffectSizeChart.Of(judged, new HashSet<string>())).With(SetEvaluation.Of(judged), judged);
         Assert.That(chart.Seeds[0].Sets.Select(lane => lane.IsCut), Is.All.True);
         Assert.That(SomePage.Of([page]), Has.Length.LessThan(5_000_000));
     }

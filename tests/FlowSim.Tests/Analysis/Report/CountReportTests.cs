@@ -126,14 +126,14 @@ public sealed class CountReportTests
 
     [Test]
     public void Runs_that_ended_early_without_a_failure_widen_the_interval() => Assert.That(
-        SummaryTable.FigureText(SetFigure.Of(new SetOfRuns("a",
-            Runs("a", 2, 0, 0, 0, new Bounded(0, Bound.AtLeast))), Count), Count),
+        SummaryTable.FigureText(SetEstimate.Of(new SetSample("a",
+            Runs("a", 2, 0, 0, 0, new CensoredValue(0, CensoringKind.AtLeast))), Count), Count),
         Is.EqualTo("mean ≥ 0.40; runs with any: ≥ 1 of 5 (95% CI 0.51 to 85%); censored in 1"));
 
     [Test]
     public void A_difference_of_counts_is_a_mean_without_an_interval()
     {
-        JudgedStudy judged = Judge([.. Runs("a", 0, 0, 1, 0, 0), .. Runs("b", 6, 0, 0, 5, 0)]);
+        StudyComparison judged = Judge([.. Runs("a", 0, 0, 1, 0, 0), .. Runs("b", 6, 0, 0, 5, 0)]);
         Assert.That(CompareTable.Of(judged, metric => metric == Count).Rows.Single()[4],
             Is.EqualTo("mean +2.00; higher in 2, lower in 1 of 5 pairs"));
         SummaryTable stacked = StackedTable.Of(judged, metric => metric == Count);
@@ -145,16 +145,16 @@ public sealed class CountReportTests
     public void The_HTML_report_labels_counts_and_draws_no_interval_for_them()
     {
         HashSet<string> named = new([Count.Name]);
-        Assert.That(Margins.Of(Judge(Runs("a", 0, 0, 3, 0)), named).Rows[0].Cells[0].Text,
+        Assert.That(EffectSizeChart.Of(Judge(Runs("a", 0, 0, 3, 0)), named).Rows[0].Cells[0].Text,
             Is.EqualTo("mean 0.75; 1/4 runs"));
-        MarginCell difference = Margins.Of(Judge([.. Runs("a", 0, 0), .. Runs("b", 0, 3)]), named).Rows[0].Cells[0];
+        MarginCell difference = EffectSizeChart.Of(Judge([.. Runs("a", 0, 0), .. Runs("b", 0, 3)]), named).Rows[0].Cells[0];
         Assert.That(difference.Text, Is.EqualTo("mean +1.50"));
         Assert.That(difference.Place, Has.Length.EqualTo(3).And.All.EqualTo(150));
     }
 
-    private static JudgedStudy Judge(Measurement[] runs) => JudgedStudy.Of(runs, Criteria.Usual);
+    private static StudyComparison Judge(Measurement[] runs) => StudyComparison.Of(runs, Criteria.Usual);
 
-    private static Measurement[] Runs(string set, params Bounded[] counts) =>
+    private static Measurement[] Runs(string set, params CensoredValue[] counts) =>
     [
         .. counts.Select((count, seed) => StudyTests.Run(set, (ulong)seed, 0.8) with
         {

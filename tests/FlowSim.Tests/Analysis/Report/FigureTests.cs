@@ -36,7 +36,7 @@ public sealed class FigureTests
         return stream.ToArray();
     }
 
-    private static Picture Figure(params string[] sets) =>
+    private static PlotImage Figure(params string[] sets) =>
         new ControllerPlot(ControllerRuns.Of(sets.Select(set => (Run(set, 1), (RunSpec?)null)))!);
 
     private static Measurement Run(string set, ulong seed)

@@ -103,7 +103,7 @@ public sealed class ReportTests
 
         static string[] Shown(Measurement run) =>
         [
-            .. SetEvaluation.Of(JudgedStudy.Of([run], Criteria.Usual)).Estimates.Select(one => one.Metric),
+            .. SetEvaluation.Of(StudyComparison.Of([run], Criteria.Usual)).Estimates.Select(one => one.Metric),
         ];
     }
 
@@ -120,8 +120,8 @@ public sealed class ReportTests
                 .. run.Values, new MetricValue("fallback-time", fallback), new MetricValue("diverged-nodes", 0),
             ],
         };
-        IEnumerable<JudgedMetric> shown =
-            SetEvaluation.InOrder(JudgedStudy.Of([run], Criteria.Usual), new HashSet<string>());
+        IEnumerable<ComparedMetric> shown =
+            SetEvaluation.InOrder(StudyComparison.Of([run], Criteria.Usual), new HashSet<string>());
         Assert.That(shown.First().Metric.Name, Is.EqualTo(first));
     }
 
@@ -159,11 +159,11 @@ public sealed class ReportTests
             StudyTests.Run(set, (ulong)seed, null) with
             {
                 Values = [new MetricValue("longest-finality-gap", set == unfinished ? 10 : 1,
-                    set == unfinished && seed == 5 ? Bound.AtLeast : Bound.None)],
+                    set == unfinished && seed == 5 ? CensoringKind.AtLeast : CensoringKind.None)],
             }))];
-        var judged = JudgedStudy.Of(runs, new Criteria(["longest-finality-gap"], Criteria.Usual.Margins));
+        var judged = StudyComparison.Of(runs, new Criteria(["longest-finality-gap"], Criteria.Usual.Margins));
         HashSet<string> none = new(StringComparer.Ordinal);
-        double?[] place = Margins.Of(judged, none).Rows[0].Cells[0].Place!;
+        double?[] place = EffectSizeChart.Of(judged, none).Rows[0].Cells[0].Place!;
         var csv = new StringWriter();
         CompareCsv.Write(csv, judged);
         string[] cells = csv.ToString().Split('\n').Single(line =>

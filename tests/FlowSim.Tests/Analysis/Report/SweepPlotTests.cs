@@ -46,7 +46,7 @@ public sealed class SweepPlotTests
     {
         IntervalEstimate exact = new(2, Statistic.Median, 5) { Low = 1, High = 3, Level = 0.9 };
         Assert.That(CaptionOf(exact), Does.Contain("(median, 90% CI)").And.Not.Match("bound|Hollow|open|problems"));
-        Assert.That(CaptionOf(exact with { Censoring = Bound.AtLeast }), Does.Contain("≥ Lower bound"));
+        Assert.That(CaptionOf(exact with { Censoring = CensoringKind.AtLeast }), Does.Contain("≥ Lower bound"));
         Assert.That(CaptionOf(exact with { High = null }), Does.Contain("open-ended"));
         Measurement run = StudyTests.Run("b", 1, 0.1);
         Assert.That(CaptionOf(exact, run, run with { Health = new Health { Fallback = 100, Stuck = ["access-001"] } }),
@@ -117,7 +117,7 @@ public sealed class SweepPlotTests
             Sets = sets,
             PrimaryMetrics = [Latency],
             Samples = [.. ScopedRuns.Of(runs, null)],
-            Estimates = [.. sets.Select(set => new MetricEstimate(Latency, "s", set, JudgedThere.Calm, estimate))],
+            Estimates = [.. sets.Select(set => new MetricEstimate(Latency, "s", set, VariantComparison.Calm, estimate))],
         };
         CurvesPlot plot = new(new FigureCharts(result with
         {

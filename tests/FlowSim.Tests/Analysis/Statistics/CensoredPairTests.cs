@@ -12,7 +12,7 @@ public sealed class CensoredPairTests
     [TestCase(100, null)]
     public void One_censored_run_of_the_better_set_leaves_a_verdict_on_typical_runs(int seeds, int? next)
     {
-        JudgedStudy study = Judge(seeds, seed => seed == 1 ? AtLeast(8) : 8);
+        StudyComparison study = Judge(seeds, seed => seed == 1 ? AtLeast(8) : 8);
         Assert.That(CompareTable.Name(study.Metrics[0].Others[0]), Is.EqualTo("mostly better"));
         Assert.That(study.NextSeeds(200), Is.EqualTo(next));
     }
@@ -21,13 +21,13 @@ public sealed class CensoredPairTests
     public void One_censored_run_of_the_worse_set_leaves_a_verdict_on_means() => Assert.That(
         CompareTable.Name(Judge(40, seed => seed == 1 ? AtLeast(16) : 16).Metrics[0].Others[0]), Is.EqualTo("worse"));
 
-    [TestCase(1, 8, Claim.Undecided, 19)]
-    [TestCase(3, 8, Claim.Undecided, 20)]
-    [TestCase(5, 8, Claim.Incomplete, null)]
-    [TestCase(1, 12.05, Claim.Incomplete, null)]
-    public void Seeds_are_added_while_they_can_decide(int censored, double wait, Claim claim, int? next)
+    [TestCase(1, 8, VerdictKind.Undecided, 19)]
+    [TestCase(3, 8, VerdictKind.Undecided, 20)]
+    [TestCase(5, 8, VerdictKind.Incomplete, null)]
+    [TestCase(1, 12.05, VerdictKind.Incomplete, null)]
+    public void Seeds_are_added_while_they_can_decide(int censored, double wait, VerdictKind claim, int? next)
     {
-        JudgedStudy study = Judge(10, seed => seed <= censored ? AtLeast(wait) : wait);
+        StudyComparison study = Judge(10, seed => seed <= censored ? AtLeast(wait) : wait);
         Assert.That((study.Metrics[0].Others[0].Claim, study.NextSeeds(200)), Is.EqualTo((claim, next)));
     }
 
@@ -39,12 +39,12 @@ public sealed class CensoredPairTests
     [TestCase(300)]
     [TestCase(1000)]
     public void A_long_stall_does_not_hide_in_the_median(double stall) => Assert.That(
-        Judge(100, seed => seed == 1 ? AtLeast(stall) : 8).Metrics[0].Others[0].Claim, Is.EqualTo(Claim.Undecided));
+        Judge(100, seed => seed == 1 ? AtLeast(stall) : 8).Metrics[0].Others[0].Claim, Is.EqualTo(VerdictKind.Undecided));
 
-    [TestCase("halted", "other", Claim.Incomplete)]
-    [TestCase(CensoredValues.HaltedAtEnd, "other", Claim.Incomplete)]
-    [TestCase("halted", "base", Claim.Better)]
-    public void Typical_runs_do_not_favour_the_set_that_halts(string halted, string set, Claim claim)
+    [TestCase("halted", "other", VerdictKind.Incomplete)]
+    [TestCase(CensoredValues.HaltedAtEnd, "other", VerdictKind.Incomplete)]
+    [TestCase("halted", "base", VerdictKind.Better)]
+    public void Typical_runs_do_not_favour_the_set_that_halts(string halted, string set, VerdictKind claim)
     {
         Measurement[] runs = [.. Judge(40, seed => seed == 1 ? AtLeast(8) : 8).Runs.Select(run =>
             (run.Key.Set, run.Key.Seed) == (set, 1) ? run with { Values = [.. run.Values, new(halted, 1)] } : run)];
@@ -55,8 +55,8 @@ public sealed class CensoredPairTests
     public void Censored_differences_do_not_borrow_the_p_value_of_exact_ones()
     {
         Differences exact = Pair(Judge(20, _ => 8).Runs), censored = Pair(Judge(20, _ => AtLeast(8)).Runs);
-        Family family = new([[exact, censored]], decisive: 1);
-        Assert.That(family.Verdict(censored, Metric.Criterion).Claim, Is.EqualTo(Claim.Incomplete));
+        HypothesisFamily family = new([[exact, censored]], decisive: 1);
+        Assert.That(family.Verdict(censored, Metric.Criterion).Claim, Is.EqualTo(VerdictKind.Incomplete));
     }
 
     [Test]
@@ -77,14 +77,14 @@ public sealed class CensoredPairTests
             Measurement[] runs = [.. Runs("base", 60, _ => 12), .. Runs("other", 60, _ => Observed(random))];
             Differences[] looks = [.. Enumerable.Range(5, 56)
                 .Select(seeds => Pair([.. runs.Where(run => (int)run.Key.Seed <= seeds)]))];
-            if (looks.Any(look => Verdict(look) is Claim.Better or Claim.Equivalent)) falseVerdicts.Add(study);
+            if (looks.Any(look => Verdict(look) is VerdictKind.Better or VerdictKind.Equivalent)) falseVerdicts.Add(study);
             if (looks[^1].Typical is { Low: > -Margin } or { High: < -Margin }) missedMedians.Add(study);
         }
 
-        Assert.That(falseVerdicts, Has.Count.AtMost(Judgement.Alpha * studies), string.Join(' ', falseVerdicts));
+        Assert.That(falseVerdicts, Has.Count.AtMost(EquivalenceTest.Alpha * studies), string.Join(' ', falseVerdicts));
         Assert.That(missedMedians, Has.Count.AtMost(0.1 * studies), string.Join(' ', missedMedians));
 
-        Bounded Observed(Random random)
+        CensoredValue Observed(Random random)
         {
             double noise = random.NextDouble() - 0.5;
             double chance = isInformative ? share * (1 + Math.Sign(noise)) : share;
@@ -92,23 +92,23 @@ public sealed class CensoredPairTests
         }
     }
 
-    private static Bounded AtLeast(double value) => new(value, Bound.AtLeast);
+    private static CensoredValue AtLeast(double value) => new(value, CensoringKind.AtLeast);
 
-    private static Claim Verdict(Differences pairs) =>
-        new Family([[pairs]], decisive: 1).Verdict(pairs, Metric.Criterion).Claim;
+    private static VerdictKind Verdict(Differences pairs) =>
+        new HypothesisFamily([[pairs]], decisive: 1).Verdict(pairs, Metric.Criterion).Claim;
 
     private static Differences Pair(IReadOnlyList<Measurement> runs)
     {
-        SetOfRuns[] sets = SetOfRuns.Group(runs);
+        SetSample[] sets = SetSample.Group(runs);
         return Differences.Of(sets[1], sets[0], sets[0].Runs.Count, Metric, Margin);
     }
 
     /// <summary>Compares a set with a baseline that waits about 12 s.</summary>
-    private static JudgedStudy Judge(int seeds, Func<int, Bounded> wait) => JudgedStudy.Of(
+    private static StudyComparison Judge(int seeds, Func<int, CensoredValue> wait) => StudyComparison.Of(
         [.. Runs("base", seeds, seed => 12 + seed % 7 / 50.0), .. Runs("other", seeds, wait)],
         Criteria.Usual with { Decides = [Wait] });
 
-    private static IEnumerable<Measurement> Runs(string set, int seeds, Func<int, Bounded> wait) =>
+    private static IEnumerable<Measurement> Runs(string set, int seeds, Func<int, CensoredValue> wait) =>
         from seed in Enumerable.Range(1, seeds)
         let value = wait(seed)
         select StudyTests.Run(set, (ulong)seed, null) with { Values = [new(Wait, value.Value, value.Bound)] };

@@ -12,15 +12,15 @@ public sealed class FalseVerdictTests
     /// <param name="Mean">The true mean.</param>
     /// <param name="Lower">The true share of runs with a lower figure.</param>
     public sealed record World(
-        string Name, double Margin, Func<double, double, Bounded> Draw, double Mean, double Lower)
+        string Name, double Margin, Func<double, double, CensoredValue> Draw, double Mean, double Lower)
     {
         public override string ToString() => Name;
 
-        public bool IsFalse(Claim claim, int seeds) => claim switch
+        public bool IsFalse(VerdictKind claim, int seeds) => claim switch
         {
-            Claim.Better => Judgement.IsOfMost(claim, seeds, false) ? Lower <= 0.5 : Mean >= -Margin,
-            Claim.Worse => Judgement.IsOfMost(claim, seeds, false) ? Lower >= 0.5 : Mean <= Margin,
-            Claim.Equivalent => Math.Abs(Mean) >= Margin,
+            VerdictKind.Better => EquivalenceTest.IsOfMost(claim, seeds, false) ? Lower <= 0.5 : Mean >= -Margin,
+            VerdictKind.Worse => EquivalenceTest.IsOfMost(claim, seeds, false) ? Lower >= 0.5 : Mean <= Margin,
+            VerdictKind.Equivalent => Math.Abs(Mean) >= Margin,
             _ => false,
         };
     }
@@ -31,7 +31,7 @@ public sealed class FalseVerdictTests
         new("a view is lost in 16 % of the runs", 0, (chance, noise) =>
             0.01 * noise + (chance < 0.08 ? 15 : chance < 0.16 ? -15 : 0), 0, 0.5),
         new("a run stands still in 10 % of the runs", 0.02, (chance, noise) => chance < 0.05
-            ? new Bounded(40, Bound.AtLeast)
+            ? new CensoredValue(40, CensoringKind.AtLeast)
             : 0.01 * noise + (chance < 0.1 ? -40 : 0), double.PositiveInfinity, 0.5),
         new("rare harm", 0.1, (chance, noise) => Gain + 0.05 * noise + (chance < 0.08 ? 6.75 : 0), 0.34, 0.92),
         new("rare help", 0.1, (chance, noise) => -Gain + 0.05 * noise - (chance < 0.08 ? 6.75 : 0), -0.34, 0.08),
@@ -56,10 +56,10 @@ public sealed class FalseVerdictTests
     {
         World harm = Worlds.Single(world => world.Name is "rare harm");
         int[] said = [.. Enumerable.Range(0, 200).Select(study =>
-            Claims(harm, (ulong)study, 10).Last() is Claim.Better ? 1 : 0)];
+            Claims(harm, (ulong)study, 10).Last() is VerdictKind.Better ? 1 : 0)];
         Assert.That(said.Average(), Is.InRange(0.35, 0.6), "where no harm came up: 0.92 to the tenth");
-        Assert.That(Judgement.IsOfMost(Claim.Better, 10, false), Is.True);
-        Assert.That(Judgement.IsOfMost(Claim.Better, SequentialTest.FewestForMean, false), Is.False);
+        Assert.That(EquivalenceTest.IsOfMost(VerdictKind.Better, 10, false), Is.True);
+        Assert.That(EquivalenceTest.IsOfMost(VerdictKind.Better, SequentialTest.FewestForMean, false), Is.False);
     }
 
     /// <summary>Nodes go down in some runs of both sets, and one set is better nevertheless.</summary>
@@ -68,7 +68,7 @@ public sealed class FalseVerdictTests
     {
         World better = new("", 0.1, (chance, noise) => Gain + 0.05 * noise + (chance < 0.08 ? 0.3 : 0), -0.176, 0.92);
         Assert.That(Enumerable.Range(0, 200).Count(study =>
-            Claims(better, (ulong)study, 45).Last() is Claim.Better), Is.GreaterThan(160));
+            Claims(better, (ulong)study, 45).Last() is VerdictKind.Better), Is.GreaterThan(160));
     }
 
     /// <summary>Allows 5 % and two standard errors.</summary>
@@ -80,17 +80,17 @@ public sealed class FalseVerdictTests
             .Select((claim, i) => world.IsFalse(claim, i + 2)).Any(isFalse => isFalse)) / (double)studies;
 
     /// <summary>What a study says after its second seed, its third, and so on.</summary>
-    private static IEnumerable<Claim> Claims(World world, ulong study, int mostSeeds)
+    private static IEnumerable<VerdictKind> Claims(World world, ulong study, int mostSeeds)
     {
-        List<Bounded> differences = [];
-        Luck.Purpose draws = new Luck(study).For(world.Name);
+        List<CensoredValue> differences = [];
+        KeyedRandom.Purpose draws = new KeyedRandom(study).For(world.Name);
         for (ulong seed = 0; seed < (ulong)mostSeeds; seed++)
         {
             differences.Add(world.Draw(
                 Unit(draws.Draw(seed, 0)), DeterministicMath.NormalQuantile(Unit(draws.Draw(seed, 1)))));
             if (seed == 0) continue;
             PairedSample sample = PairedSample.Of(differences)!;
-            yield return Judgement.Of(sample, Median.Of(differences, "")!.Value,
+            yield return EquivalenceTest.Of(sample, Median.Of(differences, "")!.Value,
                 SequentialTest.P(sample, world.Margin), world.Margin, isHigherGood: false);
         }
     }

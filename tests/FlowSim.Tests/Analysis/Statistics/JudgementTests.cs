@@ -49,10 +49,10 @@ public sealed class JudgementTests
     [Test]
     public void AMedianIsKnownAlthoughSomeRunsEndedFirst()
     {
-        Estimate median = Median.Of([1, 2, 3, 4, new Bounded(5, Bound.AtLeast)], "s")!;
+        Estimate median = Median.Of([1, 2, 3, 4, new CensoredValue(5, CensoringKind.AtLeast)], "s")!;
         Assert.That(median.ToText(0), Is.EqualTo("3 [1 or more] (n=5)"));
-        Estimate late = Median.Of([1, 2, new Bounded(3, Bound.AtLeast), new Bounded(4, Bound.AtLeast),
-            new Bounded(5, Bound.AtLeast)], "s")!;
+        Estimate late = Median.Of([1, 2, new CensoredValue(3, CensoringKind.AtLeast), new CensoredValue(4, CensoringKind.AtLeast),
+            new CensoredValue(5, CensoringKind.AtLeast)], "s")!;
         Assert.That(late.ToText(0), Is.EqualTo("≥ 3 [1 or more] (n=5), censored in 3"));
     }
 
@@ -67,24 +67,24 @@ public sealed class JudgementTests
     public void WhatMattersMostIsTestedAtTheLargerShare() =>
         Assert.That(Holm.Adjusted([(0.05, 0.2), (0.04, 0.8)]), Is.EqualTo(new[] { 0.05, 0.05 }).Within(1e-12));
 
-    [TestCase(0.5, 0.1, 1.0, true, Claim.Equivalent)]
-    [TestCase(0.5, 0.1, 0.4, true, Claim.Better)]
-    [TestCase(0.5, 0.1, 0.4, false, Claim.Worse)]
-    [TestCase(-0.5, 0.1, 0.4, false, Claim.Better)]
-    [TestCase(0.5, 0.1, 0.4, null, Claim.Differs)]
-    [TestCase(0.5, 0.1, null, null, Claim.Differs)]
-    [TestCase(0.5, 0.1, 0.51, true, Claim.Undecided)]
-    [TestCase(0.5, 0.1, 0.49, true, Claim.Undecided)]
-    [TestCase(0.001, 0.1, null, true, Claim.Undecided)]
-    [TestCase(0.001, 0.1, 0.02, true, Claim.Undecided)]
-    [TestCase(0.0, 0.0, null, true, Claim.Identical)]
-    [TestCase(0.1, 0.0, 0.2, true, Claim.Equivalent)]
-    [TestCase(0.3, 0.0, 0.2, true, Claim.Better)]
+    [TestCase(0.5, 0.1, 1.0, true, VerdictKind.Equivalent)]
+    [TestCase(0.5, 0.1, 0.4, true, VerdictKind.Better)]
+    [TestCase(0.5, 0.1, 0.4, false, VerdictKind.Worse)]
+    [TestCase(-0.5, 0.1, 0.4, false, VerdictKind.Better)]
+    [TestCase(0.5, 0.1, 0.4, null, VerdictKind.Differs)]
+    [TestCase(0.5, 0.1, null, null, VerdictKind.Differs)]
+    [TestCase(0.5, 0.1, 0.51, true, VerdictKind.Undecided)]
+    [TestCase(0.5, 0.1, 0.49, true, VerdictKind.Undecided)]
+    [TestCase(0.001, 0.1, null, true, VerdictKind.Undecided)]
+    [TestCase(0.001, 0.1, 0.02, true, VerdictKind.Undecided)]
+    [TestCase(0.0, 0.0, null, true, VerdictKind.Identical)]
+    [TestCase(0.1, 0.0, 0.2, true, VerdictKind.Equivalent)]
+    [TestCase(0.3, 0.0, 0.2, true, VerdictKind.Better)]
     public void TheClaimFollowsEvidenceMarginAndDirection(
-        double mean, double deviation, double? margin, bool? isHigherGood, Claim claim)
+        double mean, double deviation, double? margin, bool? isHigherGood, VerdictKind claim)
     {
         var sample = new PairedSample(SequentialTest.FewestForMean, mean, deviation);
-        Assert.That(Judgement.Of(sample, mean, SequentialTest.P(sample, margin ?? 0), margin,
+        Assert.That(EquivalenceTest.Of(sample, mean, SequentialTest.P(sample, margin ?? 0), margin,
             isHigherGood), Is.EqualTo(claim));
     }
 
@@ -94,23 +94,23 @@ public sealed class JudgementTests
     {
         PairedSample sample = new(SequentialTest.FewestForMean, 0.5, 0.1);
         double p = SequentialTest.P(sample, 0.01);
-        Assert.That(Judgement.Of(sample, -0.01, p, 0.01, false), Is.EqualTo(Claim.Differs));
-        Assert.That(Judgement.Of(sample, 0, p, 0.01, false), Is.EqualTo(Claim.Worse));
+        Assert.That(EquivalenceTest.Of(sample, -0.01, p, 0.01, false), Is.EqualTo(VerdictKind.Differs));
+        Assert.That(EquivalenceTest.Of(sample, 0, p, 0.01, false), Is.EqualTo(VerdictKind.Worse));
     }
 
     /// <summary>Pairs that all differ by one: 2ⁿ/(n + 1) reaches 20 with eight, and 1,000 with fourteen.</summary>
-    [TestCase(2, 1, Claim.Undecided)]
-    [TestCase(7, 1, Claim.Undecided)]
-    [TestCase(8, 1, Claim.Better)]
-    [TestCase(13, 50, Claim.Undecided)]
-    [TestCase(14, 50, Claim.Better)]
-    public void AFewPairsThatDifferByTheSameShowNothing(int pairs, int claims, Claim claim)
+    [TestCase(2, 1, VerdictKind.Undecided)]
+    [TestCase(7, 1, VerdictKind.Undecided)]
+    [TestCase(8, 1, VerdictKind.Better)]
+    [TestCase(13, 50, VerdictKind.Undecided)]
+    [TestCase(14, 50, VerdictKind.Better)]
+    public void AFewPairsThatDifferByTheSameShowNothing(int pairs, int claims, VerdictKind claim)
     {
         double[] differences = new double[pairs];
         Array.Fill(differences, -1);
         PairedSample sample = PairedSample.Of(differences)!;
-        Assert.That(Judgement.Of(sample, -1, claims * SequentialTest.P(sample, 0.5), 0.5, false), Is.EqualTo(claim));
-        Assert.That(SeedsNeeded.Of(sample, 0.5, claims / Judgement.Alpha), Is.EqualTo(claims == 1 ? 8 : 14));
+        Assert.That(EquivalenceTest.Of(sample, -1, claims * SequentialTest.P(sample, 0.5), 0.5, false), Is.EqualTo(claim));
+        Assert.That(SeedsNeeded.Of(sample, 0.5, claims / EquivalenceTest.Alpha), Is.EqualTo(claims == 1 ? 8 : 14));
     }
 
     /// <summary>1.1 − 1 and 0.7 − 0.6 differ in the last bits only.</summary>
@@ -128,8 +128,8 @@ public sealed class JudgementTests
         var sample = new PairedSample(SequentialTest.FewestForMean, 0.5, 0.7);
         double p = SequentialTest.P(sample, 0.1);
         Assert.That(p, Is.LessThan(0.05));
-        Assert.That(Judgement.Of(sample, 0.5, p, 0.1, true), Is.EqualTo(Claim.Better));
-        Assert.That(Judgement.Of(sample, 0.5, 100 * p, 0.1, true), Is.EqualTo(Claim.Undecided));
+        Assert.That(EquivalenceTest.Of(sample, 0.5, p, 0.1, true), Is.EqualTo(VerdictKind.Better));
+        Assert.That(EquivalenceTest.Of(sample, 0.5, 100 * p, 0.1, true), Is.EqualTo(VerdictKind.Undecided));
     }
 
     /// <summary>Of simulated studies with as many seeds as were named, about four fifths decide.</summary>
@@ -138,14 +138,14 @@ public sealed class JudgementTests
     [TestCase(0.0, 0.8)]
     public void TheSeedsNamedDecideInFourOfFiveStudies(double effect, double? margin)
     {
-        int seeds = SeedsNeeded.Of(new PairedSample(5, effect, 1) { Above = 4 }, margin, 1 / Judgement.Alpha)!.Value;
+        int seeds = SeedsNeeded.Of(new PairedSample(5, effect, 1) { Above = 4 }, margin, 1 / EquivalenceTest.Alpha)!.Value;
         int decided = 0;
         for (ulong study = 0; study < 500; study++)
         {
             PairedSample sample = PairedSample.Of([.. Enumerable.Range(0, seeds)
                 .Select(i => effect + Normal("power", study, (ulong)i))])!;
             double p = SequentialTest.P(sample, margin ?? 0);
-            decided += Judgement.Of(sample, effect, p, margin, true) is Claim.Undecided ? 0 : 1;
+            decided += EquivalenceTest.Of(sample, effect, p, margin, true) is VerdictKind.Undecided ? 0 : 1;
         }
 
         Assert.That(decided / 500.0, Is.InRange(0.72, 0.97));
@@ -180,18 +180,18 @@ public sealed class JudgementTests
             Run("base", (ulong)i, 1.60 + 0.001 * (i % 5), i == 3 ? null : 0.2),
             Run("other", (ulong)i, 1.63 + 0.001 * (i % 7), -0.3),
         ])];
-        Judged end = Of(runs, "epoch-end-error").Others[0];
+        PairedVerdict end = Of(runs, "epoch-end-error").Others[0];
         using (Assert.EnterMultipleScope())
         {
-            Assert.That(ClaimOf(runs, null), Is.EqualTo(Claim.Worse));
-            Assert.That(ClaimOf(runs, new Margin(0.04, false)), Is.EqualTo(Claim.Equivalent));
-            Assert.That(ClaimOf(runs, new Margin(0.01, true)), Is.EqualTo(Claim.Worse));
-            Assert.That(end.Claim, Is.EqualTo(Claim.Incomplete), "a seed lacks it in the baseline");
+            Assert.That(ClaimOf(runs, null), Is.EqualTo(VerdictKind.Worse));
+            Assert.That(ClaimOf(runs, new Margin(0.04, false)), Is.EqualTo(VerdictKind.Equivalent));
+            Assert.That(ClaimOf(runs, new Margin(0.01, true)), Is.EqualTo(VerdictKind.Worse));
+            Assert.That(end.Claim, Is.EqualTo(VerdictKind.Incomplete), "a seed lacks it in the baseline");
             Assert.That(CompareTable.VerdictText(Of(runs, "epoch-end-error"), end),
                 Is.EqualTo("censored: 1 seed not measured in both"));
             // |−0.3| − |0.2|: distances from 0.
             Assert.That(end.Difference!.Value, Is.EqualTo(0.1).Within(1e-12));
-            Assert.That(Of(runs, "block-rate").Others[0].Claim, Is.EqualTo(Claim.NotMeasured));
+            Assert.That(Of(runs, "block-rate").Others[0].Claim, Is.EqualTo(VerdictKind.NotMeasured));
         }
     }
 
@@ -204,8 +204,8 @@ public sealed class JudgementTests
             Run("base", 1, 1.60, null), Run("base", 2, 1.61, null),
             Run("other", 1, 1.63, 0.3), Run("other", 2, 1.64, 0.3),
         ];
-        JudgedMetric end = Of(runs, "epoch-end-error");
-        Assert.That(end.Others[0].Claim, Is.EqualTo(Claim.Incomplete));
+        ComparedMetric end = Of(runs, "epoch-end-error");
+        Assert.That(end.Others[0].Claim, Is.EqualTo(VerdictKind.Incomplete));
         Assert.That(CompareTable.VerdictText(end, end.Others[0]),
             Is.EqualTo("censored: 2 seeds not measured in both"));
     }
@@ -228,7 +228,7 @@ public sealed class JudgementTests
             if (seed == 0) continue;
             PairedSample[] samples = [.. differences.Select(of => PairedSample.Of(of)!)];
             double[] adjusted = Holm.Adjusted([.. samples.Select(sample => (SequentialTest.P(sample, 0), 1.0))]);
-            if (adjusted.Any(p => p <= Judgement.Alpha)) return true;
+            if (adjusted.Any(p => p <= EquivalenceTest.Alpha)) return true;
         }
 
         return false;
@@ -236,18 +236,18 @@ public sealed class JudgementTests
 
     private static double Normal(string purpose, ulong study, ulong i)
     {
-        double p = ((new Luck(7).For(purpose).Draw(study, i, 0) >> 11) + 0.5) / (1UL << 53);
+        double p = ((new KeyedRandom(7).For(purpose).Draw(study, i, 0) >> 11) + 0.5) / (1UL << 53);
         return DeterministicMath.NormalQuantile(p);
     }
 
-    private static Claim ClaimOf(Measurement[] runs, Margin? margin) =>
+    private static VerdictKind ClaimOf(Measurement[] runs, Margin? margin) =>
         Of(runs, "finality-p50", margin).Others[0].Claim;
 
-    private static JudgedMetric Of(Measurement[] runs, string metric, Margin? margin = null)
+    private static ComparedMetric Of(Measurement[] runs, string metric, Margin? margin = null)
     {
         Dictionary<string, Margin> margins = new(StringComparer.Ordinal);
         if (margin is { } own) margins.Add(metric, own);
-        return JudgedStudy.Of(runs, new Criteria([], margins)).Metrics
+        return StudyComparison.Of(runs, new Criteria([], margins)).Metrics
             .Single(judged => string.Equals(judged.Metric.Name, metric, StringComparison.Ordinal));
     }
 }

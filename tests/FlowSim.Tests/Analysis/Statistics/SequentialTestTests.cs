@@ -94,8 +94,8 @@ public sealed class SequentialTestTests
     [TestCase(300, 0.0099, "0.99%")]
     public void What_may_have_been_missed(int runs, double share, string word)
     {
-        Assert.That(Missed.Share(runs), Is.EqualTo(share).Within(1e-4));
-        Assert.That(Missed.Text(runs), Does.Contain($"under {word} of the runs"));
+        Assert.That(ZeroEventBound.Share(runs), Is.EqualTo(share).Within(1e-4));
+        Assert.That(ZeroEventBound.Text(runs), Does.Contain($"under {word} of the runs"));
     }
 
     private static bool Errs(ulong study, double truth)

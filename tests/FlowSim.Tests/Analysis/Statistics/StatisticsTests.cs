@@ -47,7 +47,7 @@ public sealed class StatisticsTests
     public void IntervalsCoverTheTruthAsOftenAsTheySay()
     {
         const int samples = 2000;
-        Luck.Purpose draws = new Luck(1).For("coverage");
+        KeyedRandom.Purpose draws = new KeyedRandom(1).For("coverage");
         int covered = 0;
         for (ulong sample = 0; sample < samples; sample++)
         {

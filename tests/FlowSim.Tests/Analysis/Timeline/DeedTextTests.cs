@@ -31,7 +31,7 @@ public sealed class DeedTextTests
                     _ => Timeout,
                 })),
         ];
-        Assert.That(whats.Select(what => DeedText.Of(new Deed(SimTime.Zero, 0, 1, what), directory)), Is.Unique);
+        Assert.That(whats.Select(what => DigestEntryText.Of(new DigestEntry(SimTime.Zero, 0, 1, what), directory)), Is.Unique);
     }
 
     [Test]
@@ -40,11 +40,11 @@ public sealed class DeedTextTests
         NodeDirectory directory = new(FiveRoles.Spec);
         long deeds = 0;
         HashSet<string> digests = [];
-        Simulation.Run(FiveRoles.Spec, [], Seams.Default with
+        Simulation.Run(FiveRoles.Spec, [], TestHooks.Default with
         {
-            Deeds = (in Deed deed, TraceDigest digest) =>
+            Deeds = (in DigestEntry deed, TraceDigest digest) =>
             {
-                _ = DeedText.Of(deed, directory);
+                _ = DigestEntryText.Of(deed, directory);
                 if (deeds++ < 1_000) digests.Add(digest.Text);
             },
         });

@@ -93,12 +93,12 @@ public sealed class ExplanationTests
         var watcher = new Watcher();
         RunResult watched = Simulation.Run(spec, [watcher]);
         Assert.That(watched.Digest, Is.EqualTo(Simulation.Run(spec, []).Digest));
-        Assert.That(watcher.Count[PassageStage.Arrived] + watcher.Count[PassageStage.Spared],
+        Assert.That(watcher.Count[DeliveryStage.Arrived] + watcher.Count[DeliveryStage.Spared],
             Is.EqualTo(watched.Deliveries));
-        Assert.That(watcher.Count[PassageStage.Dropped], Is.GreaterThan(10));
-        Assert.That(watcher.Count[PassageStage.Sent], Is.GreaterThanOrEqualTo(
-            watcher.Count[PassageStage.Arrived] + watcher.Count[PassageStage.Dropped]));
-        Assert.That(watcher.Count, Does.Not.ContainKey(PassageStage.Lost));
+        Assert.That(watcher.Count[DeliveryStage.Dropped], Is.GreaterThan(10));
+        Assert.That(watcher.Count[DeliveryStage.Sent], Is.GreaterThanOrEqualTo(
+            watcher.Count[DeliveryStage.Arrived] + watcher.Count[DeliveryStage.Dropped]));
+        Assert.That(watcher.Count, Does.Not.ContainKey(DeliveryStage.Lost));
     }
 
     /// <summary>A world in which the leader of a view, who leads none of the views around it, never starts.</summary>
@@ -136,12 +136,12 @@ public sealed class ExplanationTests
 
     private sealed class Watcher : INetworkProbe
     {
-        public SortedDictionary<PassageStage, long> Count { get; } = [];
+        public SortedDictionary<DeliveryStage, long> Count { get; } = [];
 
         public void On(in TraceEvent entry)
         {
         }
 
-        public void On(in Passage passage) => Count[passage.Stage] = Count.GetValueOrDefault(passage.Stage) + 1;
+        public void On(in DeliveryEvent passage) => Count[passage.Stage] = Count.GetValueOrDefault(passage.Stage) + 1;
     }
 }

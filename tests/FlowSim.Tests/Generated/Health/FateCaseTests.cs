@@ -14,7 +14,7 @@ public sealed class FateCaseTests
         Measurement run = Measured("faults: [ { pause: { role: collection }, during: 60s..80s } ]");
         Assert.That(run["tx-refused"], Is.Positive);
         Assert.That((run["tx-unfinished"], run.Health!.Fates!.Failed), Is.EqualTo((0, 0)));
-        Assert.That(run.Find("tx-seal-p99")!.Value.Bound, Is.EqualTo(Bound.None));
+        Assert.That(run.Find("tx-seal-p99")!.Value.Bound, Is.EqualTo(CensoringKind.None));
     }
 
     [Test]
@@ -32,7 +32,7 @@ public sealed class FateCaseTests
     {
         Measurement run = Measured($"faults: [ {{ {fault}, during: 30s..200s }} ]");
         Assert.That(run.Health!.Fates!.Losses, Is.Empty);
-        Assert.That(run.Find("tx-lost"), Is.EqualTo(new Bounded(0, Bound.AtLeast)));
+        Assert.That(run.Find("tx-lost"), Is.EqualTo(new CensoredValue(0, CensoringKind.AtLeast)));
     }
 
     [Test]
@@ -100,7 +100,7 @@ public sealed class FateCaseTests
     {
         ScenarioResult result = Simulated(Refusing, "seeds: 1..3", "decides: [sealing-lag]",
             "sets: [ { name: usual }, { name: fast, processing: { execute-block: 10ms } } ]");
-        Diagnostic loss = FindingCatalogue.Of(result, isShort: true).Single(one => one.Code is LossFindings.Code);
+        FindingGroup loss = FindingCatalogue.Of(result, isShort: true).Single(one => one.Code is LossFindings.Code);
         Assert.That(ProblemRows.Of(result, loss).Single().Counts, Has.Count.EqualTo(2));
         Assert.That(result.Answer, Does.Not.Contain("refused"));
     }

@@ -59,7 +59,7 @@ public sealed class LoadStepTests
         ScenarioResult result = Simulated(Load(Burst), "duration: 220s");
         Measurement run = result.Samples[0].Runs[0];
         Assert.That(run["load-recovery"], Is.EqualTo(Backlog / Spare).Within(8), "within one time to seal");
-        Assert.That((run.Find("load-recovery")?.Bound, run["tx-expired"]), Is.EqualTo((Bound.None, 0)));
+        Assert.That((run.Find("load-recovery")?.Bound, run["tx-expired"]), Is.EqualTo((CensoringKind.None, 0)));
         Assert.That(LagChart.Of(result)!.Conditions[0].Lines[0].Points.Max(point => point[1]),
             Is.EqualTo(run["sealing-lag-max"]));
         Assert.That(ResultText.Of(result).Conclusion, Does.Contain("backlog outlasted the burst by"));
@@ -74,7 +74,7 @@ public sealed class LoadStepTests
     public void A_run_that_ends_first_gives_bounds()
     {
         Measurement run = Measured(Load(Burst), "duration: 110s");
-        Assert.That(LoadObserver.Shown.Select(metric => run.Find(metric)?.Bound), Has.All.EqualTo(Bound.AtLeast));
+        Assert.That(LoadObserver.Shown.Select(metric => run.Find(metric)?.Bound), Has.All.EqualTo(CensoringKind.AtLeast));
         Assert.That(run["load-recovery"], Is.EqualTo(30).Within(1));
     }
 
@@ -120,7 +120,7 @@ public sealed class LoadStepTests
     {
         Measurement run = Measured("duration: 80s", Load("rate: 2, steps: [ { rate: 2.1, during: 20s..30s } ]",
             "chunk-request-interval: 15s, chunk-workers: 100"));
-        Assert.That((run.Find("load-recovery")?.Bound, run["load-recovery"]), Is.EqualTo((Bound.None, 0)));
+        Assert.That((run.Find("load-recovery")?.Bound, run["load-recovery"]), Is.EqualTo((CensoringKind.None, 0)));
     }
 
     [Test, Long]
@@ -146,8 +146,8 @@ public sealed class LoadStepTests
     private static (double At, ulong Id)[] Calls(string workload)
     {
         RunSpec spec = Planned(Load(workload))[0].Spec;
-        Agenda agenda = new(new TimingWheel());
-        Arrivals clients = new(agenda, spec.Pipeline!.Workload, spec.Nodes, new Luck(spec.Seed));
+        EventScheduler agenda = new(new TimingWheel());
+        Arrivals clients = new(agenda, spec.Pipeline!.Workload, spec.Nodes, new KeyedRandom(spec.Seed));
         clients.Begin();
         List<(double At, ulong Id)> calls = [];
         while (agenda.TryPop(spec.Stop.Time, out Event due))

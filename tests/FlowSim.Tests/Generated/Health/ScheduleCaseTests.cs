@@ -156,8 +156,8 @@ public sealed class ScheduleCaseTests
     {
         Assert.That(RedefinedMetrics.Has("symptoms", Line("same", before), Line(digest, now)), Is.EqualTo(isSo));
 
-        RunLine Line(string of, int symptoms) => new(default, "", of, [], [],
-            new Dictionary<string, Bounded> { ["symptoms"] = symptoms, ["schedule-drift"] = drift }, [])
+        BaselineRun Line(string of, int symptoms) => new(default, "", of, [], [],
+            new Dictionary<string, CensoredValue> { ["symptoms"] = symptoms, ["schedule-drift"] = drift }, [])
         { Release = new(0, 9, 0) };
     }
 

@@ -199,8 +199,8 @@ internal sealed class TraceJudge
     /// <summary>Replays the workload without a network, so that no offline node can delay a client's clock.</summary>
     private IEnumerable<(ulong Id, double At)> FirstCalls(Workload workload)
     {
-        Agenda agenda = new(new TimingWheel());
-        Arrivals clients = new(agenda, workload, spec.Nodes, new Luck(spec.Seed));
+        EventScheduler agenda = new(new TimingWheel());
+        Arrivals clients = new(agenda, workload, spec.Nodes, new KeyedRandom(spec.Seed));
         clients.Begin();
         while (agenda.TryPop(SimTime.Zero + SimDuration.FromSeconds((long)trace.End), out Event due))
         {

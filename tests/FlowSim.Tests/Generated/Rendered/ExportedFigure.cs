@@ -31,7 +31,7 @@ internal sealed class ExportedFigure(string svg)
     public static ExportedFigure Of(Tiny tiny, string name) =>
         new(File.ReadAllText(Path.Combine(tiny.Derived, $"{name}.svg")));
 
-    public static ExportedFigure Of(Picture picture)
+    public static ExportedFigure Of(PlotImage picture)
     {
         using MemoryStream stream = new();
         picture.WriteSvg(stream);

@@ -39,15 +39,15 @@ public sealed class ShellTests
     [Test]
     public void Colours_change_no_word_and_no_column()
     {
-        Statement statement = new()
+        ComposedAnswer statement = new()
         {
             Claims = [new AnswerClaim(Section.Verdict, "better, or worse?")],
-            Diagnostics = [new Diagnostic("", FindingSeverity.Error, "HALT  a")],
+            Diagnostics = [new FindingGroup("", FindingSeverity.Error, "HALT  a")],
             Tables = [new SummaryTable("", ["", "b"], [["worse", "x"], ["a", "worse"]], []) { Tones = [Tone.Good] }],
         };
         using StringWriter terminal = new(), pipe = new();
-        StatementWriter.WriteTerminal(new Coloured(terminal), statement, 80);
-        StatementWriter.WriteTerminal(pipe, statement, 80);
+        ComposedAnswerWriter.WriteTerminal(new Coloured(terminal), statement, 80);
+        ComposedAnswerWriter.WriteTerminal(pipe, statement, 80);
         string coloured = terminal.ToString();
         Assert.That(System.Text.RegularExpressions.Regex.Replace(coloured, "\u001b\\[\\d+m", ""),
             Is.EqualTo(pipe.ToString()));

@@ -42,7 +42,7 @@ public sealed class OnceWrongTests
             + $"    sets: [ {{ name: shipped }}, {{ name: other, {set} }} ]\n");
         Assert.That(runs.Where(run => run.Halted is not null).Select(run => run.Key.Set),
             Is.All.EqualTo("other").And.Not.Empty);
-        Assert.That(MeasuredRuns.Claims(runs).Where(claim => claim.Value == Claim.Better), Is.Empty);
+        Assert.That(MeasuredRuns.Claims(runs).Where(claim => claim.Value == VerdictKind.Better), Is.Empty);
     }
 
     [TestCase("crash: { role: consensus, count: 4 }")]
@@ -149,8 +149,8 @@ public sealed class OnceWrongTests
             """);
         foreach (Measurement run in runs)
         {
-            Bounded lost = run.Find("execution-lost")!.Value;
-            Assert.That(lost.Bound, Is.EqualTo(Bound.AtLeast));
+            CensoredValue lost = run.Find("execution-lost")!.Value;
+            Assert.That(lost.Bound, Is.EqualTo(CensoringKind.AtLeast));
             Assert.That(lost.Value, Is.InRange(20, 40));
         }
     }

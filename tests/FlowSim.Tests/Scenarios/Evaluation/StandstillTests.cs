@@ -37,7 +37,7 @@ public sealed class StandstillTests
     [Test]
     public void The_time_to_recovery_does_not_depend_on_how_long_one_looks()
     {
-        Bounded Recovery(int views) => MeasuredRuns.Median("recovery-time", $"""
+        CensoredValue Recovery(int views) => MeasuredRuns.Median("recovery-time", $"""
             format: 2
             scenarios:
               - name: tiny
@@ -51,11 +51,11 @@ public sealed class StandstillTests
                 sets: [ {"{"} name: shipped {"}"} ]
             """);
 
-        Bounded late = Recovery(800);
+        CensoredValue late = Recovery(800);
         Assert.That(Recovery(500), Is.EqualTo(late));
-        Assert.That(late.Bound, Is.EqualTo(Bound.None));
-        Bounded early = Recovery(100);
-        Assert.That(early.Bound, Is.EqualTo(Bound.AtLeast));
+        Assert.That(late.Bound, Is.EqualTo(CensoringKind.None));
+        CensoredValue early = Recovery(100);
+        Assert.That(early.Bound, Is.EqualTo(CensoringKind.AtLeast));
         Assert.That(early.Value, Is.LessThan(late.Value));
     }
 

@@ -29,7 +29,7 @@ internal sealed class ProbeValidationTests
     [TestCase(FigureVerdict.Fit, FigureVerdict.Unlike, "fit | +10.0 %; -25.0 % (unlike)")]
     public void A_quantity_has_one_verdict_and_every_error(FigureVerdict first, FigureVerdict second, string cells)
     {
-        Finding[] values = [Value(2, 2.2) with { Verdict = first }, Value(4, 3) with { Verdict = second }];
+        ValidationResult[] values = [Value(2, 2.2) with { Verdict = first }, Value(4, 3) with { Verdict = second }];
         Assert.That(Report(values), Does.Contain($"| net | time | {cells} | `testnet` |").And.Contain("1 quantities"));
     }
 
@@ -37,13 +37,13 @@ internal sealed class ProbeValidationTests
     public void An_error_has_no_percentage_of_zero_and_only_measurements_have_one()
     {
         Assert.That(Report(Value(0, 0.25)), Does.Contain("| differs | 0.25 vs 0 |"));
-        Assert.That(Report(Value(2, 1) with { Against = HeldAgainst.Authors }), Does.Not.Contain("One verdict"));
+        Assert.That(Report(Value(2, 1) with { Against = ReferenceKind.Authors }), Does.Not.Contain("One verdict"));
     }
 
     [Test]
     public void The_report_counts_what_unlike_values_would_otherwise_be()
     {
-        Finding[] values = [Value(2, 3), Value(2, 4), Value(2, 2)];
+        ValidationResult[] values = [Value(2, 3), Value(2, 4), Value(2, 2)];
         Assert.That(Report(values), Does.Not.Contain("Every `unlike`"));
         Assert.That(Report([Value(2, 5), .. values.Select(value => value with { Verdict = FigureVerdict.Unlike })]),
             Does.Contain("Of these 3 values, 2 would otherwise differ, 1 agree and 0 be undecided."));
@@ -101,10 +101,10 @@ internal sealed class ProbeValidationTests
     [Long]
     public void Testnet_seals_as_simulated_on_calm_days_only_and_executes_sooner_in_every_month()
     {
-        Workbench bench = new();
+        ValidationQueue bench = new();
         Func<FamilyResult> compare = Testnet.Prepare(bench);
         bench.DoAll(Testnet.Id, 1, CancellationToken.None);
-        Finding[] findings = [.. compare().Findings];
+        ValidationResult[] findings = [.. compare().Findings];
         double Simulated(string value) => findings
             .Single(one => one.Target.Id == $"testnet-calm-{value}").Simulated.Value;
 
@@ -131,10 +131,10 @@ internal sealed class ProbeValidationTests
 
     private static IPublishedFigures Testnet => PublishedFigures.All.Single(family => family.Id is "testnet");
 
-    private static Finding Value(double measured, double simulated) =>
-        Finding.Exact(new Target("id", "time", "net", measured, 0.1), simulated);
+    private static ValidationResult Value(double measured, double simulated) =>
+        ValidationResult.Exact(new Target("id", "time", "net", measured, 0.1), simulated);
 
-    private static string Report(params Finding[] findings)
+    private static string Report(params ValidationResult[] findings)
     {
         using StringWriter page = new();
         new ValidationReport([(Testnet, new FamilyResult(findings, []))]).Write(page);

@@ -87,7 +87,7 @@ internal sealed class RecordBacktestTests
     [Long]
     public void A_long_pause_is_no_halt_and_a_repaired_outage_is_one()
     {
-        Workbench bench = new();
+        ValidationQueue bench = new();
         Func<RunFigures> Ask(string scenario) => RecordBacktest.Ask(
             bench, Planned.First(run => run.Key.Scenario == scenario));
         (Func<RunFigures> planned, Func<RunFigures> outage) = (Ask("spread"), Ask("outage"));

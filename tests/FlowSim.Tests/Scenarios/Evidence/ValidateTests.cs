@@ -27,7 +27,7 @@ internal sealed class ValidateTests
     [Test]
     public void Timeouts_round_by_round_agree_with_their_closed_form()
     {
-        FamilyResult result = PublishedFigures.All.Single(f => f.Id is "pacemaker").Prepare(new Workbench())();
+        FamilyResult result = PublishedFigures.All.Single(f => f.Id is "pacemaker").Prepare(new ValidationQueue())();
         Assert.That(result.Findings, Has.Count.EqualTo(15));
         Assert.That(result.Findings.Select(f => f.Verdict), Has.All.EqualTo(FigureVerdict.Agrees));
     }
@@ -35,8 +35,8 @@ internal sealed class ValidateTests
     [Test]
     public void A_value_that_follows_from_inputs_of_the_same_source_is_no_agreement()
     {
-        Dictionary<string, Finding> rows = Rows("cruise-disturbance");
-        Finding peak = rows["030-peak-KI0.06"];
+        Dictionary<string, ValidationResult> rows = Rows("cruise-disturbance");
+        ValidationResult peak = rows["030-peak-KI0.06"];
         Assert.That(peak.Simulated.Value, Is.EqualTo(peak.Target.Expected).Within(peak.Target.Margin));
         Assert.That(peak.Verdict, Is.EqualTo(FigureVerdict.Fit));
         Assert.That(rows["028-peak"].Verdict, Is.EqualTo(FigureVerdict.Undecided), "only an agreement is discounted");
@@ -46,7 +46,7 @@ internal sealed class ValidateTests
     [Test]
     public void The_gossip_mesh_reaches_its_nodes_in_the_measured_number_of_hops()
     {
-        Dictionary<string, Finding> rows = Rows("gossip");
+        Dictionary<string, ValidationResult> rows = Rows("gossip");
         foreach (string id in (string[])["hops-95-last", "hops-1000-2", "hops-1000-3"])
             Assert.That(rows[id].Simulated.Value, Is.EqualTo(rows[id].Target.Expected).Within(rows[id].Target.Margin));
         Assert.That(rows.Values.Select(row => row.Verdict), Has.All.EqualTo(FigureVerdict.Unlike), "matches too");
@@ -69,7 +69,7 @@ internal sealed class ValidateTests
     [Test]
     public void Unlike_rows_are_counted_apart_and_share_one_reason()
     {
-        Finding unlike = Finding.Exact(new Target("a", "w", "s", 1, 0.1), 1) with
+        ValidationResult unlike = ValidationResult.Exact(new Target("a", "w", "s", 1, 0.1), 1) with
         {
             Verdict = FigureVerdict.Unlike,
             Explanation = "no outages",
@@ -83,9 +83,9 @@ internal sealed class ValidateTests
             .And.Contain("| ± 0.1 | unlike |").And.Contain("- a, b: no outages.\n"));
     }
 
-    private static Dictionary<string, Finding> Rows(string family)
+    private static Dictionary<string, ValidationResult> Rows(string family)
     {
-        Workbench bench = new();
+        ValidationQueue bench = new();
         Func<FamilyResult> compare = PublishedFigures.All
             .Single(one => string.Equals(one.Id, family, StringComparison.Ordinal)).Prepare(bench);
         bench.DoAll(family, 1, CancellationToken.None);
@@ -126,7 +126,7 @@ internal sealed class ValidateTests
     [TestCase(15.0, 2.4, FigureVerdict.Differs)]
     [TestCase(5.0, 2.4, FigureVerdict.Differs)]
     public void Verdicts(double expected, double margin, FigureVerdict verdict) =>
-        Assert.That(Finding.Of(new Target("f", "w", "s", expected, margin), [9, 10, 11]).Verdict,
+        Assert.That(ValidationResult.Of(new Target("f", "w", "s", expected, margin), [9, 10, 11]).Verdict,
             Is.EqualTo(verdict));
 
     // Both standard errors are 0.577 at n 3, so Welch's t has 4 degrees of freedom: half of the 95 % interval is 2.267
@@ -138,7 +138,7 @@ internal sealed class ValidateTests
     public void A_sampled_reference_adds_its_error(double expected, double margin, FigureVerdict verdict)
     {
         double error = SmallSamples.StandardError([expected - 1, expected, expected + 1], Enumerable.Average);
-        Assert.That(Finding.OfSample(new Target("f", "w", "s", expected, margin), [9, 10, 11], (error, 3)).Verdict,
+        Assert.That(ValidationResult.OfSample(new Target("f", "w", "s", expected, margin), [9, 10, 11], (error, 3)).Verdict,
             Is.EqualTo(verdict));
     }
 
@@ -148,7 +148,7 @@ internal sealed class ValidateTests
     [TestCase(10, FigureVerdict.Differs, "0.50 (0.30 to 0.70, n=20)")]
     public void A_share_of_runs_has_an_interval_that_is_not_symmetric(int met, FigureVerdict verdict, string text)
     {
-        Finding finding = Finding.OfShare(new Target("f", "w", "s", 1, 0.2), met, 20);
+        ValidationResult finding = ValidationResult.OfShare(new Target("f", "w", "s", 1, 0.2), met, 20);
         Assert.That(finding.Verdict, Is.EqualTo(verdict));
         Assert.That(finding.SimulatedText(), Is.EqualTo(text));
     }
@@ -176,10 +176,10 @@ internal sealed class ValidateTests
     public void One_run_decides_nothing_unless_nothing_is_drawn()
     {
         var figure = new Target("f", "w", "s", 1, 0.1);
-        Assert.That(Finding.Of(figure, [1]).Verdict, Is.EqualTo(FigureVerdict.Undecided));
-        Assert.That(Finding.Exact(figure, 1.05).Verdict, Is.EqualTo(FigureVerdict.Agrees));
-        Assert.That(Finding.Exact(figure, 1.2).Verdict, Is.EqualTo(FigureVerdict.Differs));
-        Assert.That(Finding.Exact(figure, 1).AsFit().Verdict, Is.EqualTo(FigureVerdict.Fit));
+        Assert.That(ValidationResult.Of(figure, [1]).Verdict, Is.EqualTo(FigureVerdict.Undecided));
+        Assert.That(ValidationResult.Exact(figure, 1.05).Verdict, Is.EqualTo(FigureVerdict.Agrees));
+        Assert.That(ValidationResult.Exact(figure, 1.2).Verdict, Is.EqualTo(FigureVerdict.Differs));
+        Assert.That(ValidationResult.Exact(figure, 1).AsFit().Verdict, Is.EqualTo(FigureVerdict.Fit));
     }
 
     [Test]
@@ -212,11 +212,11 @@ internal sealed class ValidateTests
 
         public string Title => "Falsified";
 
-        public HeldAgainst HeldAgainst => HeldAgainst.Mathematics;
+        public ReferenceKind HeldAgainst => ReferenceKind.Mathematics;
 
         public string Setup => "None.";
 
-        public Func<FamilyResult> Prepare(Workbench bench) => () => new FamilyResult(
-            [Finding.Exact(new Target("wrong", "a sum", "nobody", 5, 0.1), 4, "two and two are not five")], []);
+        public Func<FamilyResult> Prepare(ValidationQueue bench) => () => new FamilyResult(
+            [ValidationResult.Exact(new Target("wrong", "a sum", "nobody", 5, 0.1), 4, "two and two are not five")], []);
     }
 }

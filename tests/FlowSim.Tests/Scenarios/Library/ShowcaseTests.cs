@@ -32,7 +32,7 @@ public sealed class ShowcaseTests
 
         Assert.That(study.Pipeline!.Spec.Workload.CallsPerThousandSeconds,
             Is.EqualTo(1000 * decimal.Parse(rate, CultureInfo.InvariantCulture)));
-        Assert.That(study.StudyPremises, Has.Member(StudyPremises.NoBug));
+        Assert.That(study.StudyPremises, Has.Member(StudyAssumptions.NoBug));
     }
 
     [Test]

@@ -62,7 +62,7 @@ public sealed class MapTests
         IReadOnlyList<PlannedRun> runs = Plan.Of(Written.Load(Edited(
             Crash, "liar: { late-leader: { role: consensus }, margin: 50ms }")));
         Assert.That(runs.Select(run => run.Spec.Liars.Count), Is.EqualTo(new[] { 0, 0, 1, 1, 1, 1, 0, 0, 1, 1, 1, 1 }));
-        Assert.That(runs[4].Spec.Liars[0], Is.TypeOf<Liar.LateLeader>());
+        Assert.That(runs[4].Spec.Liars[0], Is.TypeOf<ByzantineBehaviour.LateLeader>());
         Assert.That(runs[4].Spec.Liars[0].Nodes.Members.Length, Is.EqualTo(7));
     }
 

@@ -33,7 +33,7 @@ public sealed class OtherWorldTests
         ScenarioFile file = Written.Load(Regex.Replace(text, "    nodes: .*\n", ""));
         string[] worlds = [.. from one in file.Scenarios[0].Assumed
             from other in one.Instead
-            select OtherWorlds.NameOf((one.Name.Text, other.Name.Text))];
+            select ScenarioVariants.NameOf((one.Name.Text, other.Name.Text))];
         Assert.That(file.With(file.Scenarios[0], worlds).Scenarios, Has.Count.EqualTo(worlds.Length + 1));
     }
 

@@ -9,7 +9,7 @@ public sealed class AdviceTests
     [Test]
     public void Every_default_that_is_a_value_can_be_written_out()
     {
-        HashSet<Shape> shapes = [];
+        HashSet<YamlShape> shapes = [];
         Visit(ScenarioFormat.Section);
         (Field Field, string Value)[] defaults =
         [
@@ -26,9 +26,9 @@ public sealed class AdviceTests
             where !section.Takes(YamlText.Parse(new InputFile("s.yaml", [], $"{one.Field.Key}: {one.Value}")))
             select $"{one.Field.Key}: {one.Value}", Is.Empty);
 
-        void Visit(Shape shape)
+        void Visit(YamlShape shape)
         {
-            foreach (Shape inner in shapes.Add(shape) ? shape.Inner : []) Visit(inner);
+            foreach (YamlShape inner in shapes.Add(shape) ? shape.Inner : []) Visit(inner);
         }
     }
 

@@ -177,7 +177,7 @@ public sealed class AllErrorsTests
             SearchOption.AllDirectories).Where(path => path.Contains("Templates")
                 || path.Contains("Studies")))
         {
-            YamlNode file = YamlText.Parse(new Closure(path).Root);
+            YamlNode file = YamlText.Parse(new SourceFiles(path).Root);
             Assert.That(ScenarioFormat.File.Mistakes(file, isComplete: true).Select(one => one.Message), Is.Empty);
         }
     }

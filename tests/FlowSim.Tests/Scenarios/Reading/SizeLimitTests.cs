@@ -57,7 +57,7 @@ public sealed class SizeLimitTests
     public void The_count_is_that_of_the_plan(string template)
     {
         InputFile file = InputFile.BuiltIn("Templates", $"{template}.yaml");
-        int sets = ScenarioFile.Of(new Closure(file)).Scenarios.Sum(scenario => scenario.Sets.Count);
+        int sets = ScenarioFile.Of(new SourceFiles(file)).Scenarios.Sum(scenario => scenario.Sets.Count);
         YamlNode written = YamlText.Parse(file);
         Assert.DoesNotThrow(() => WrittenSize.Refuse(written, RunLimits.MostRuns / sets, []));
         Assert.Throws<ScenarioException>(() => WrittenSize.Refuse(written, RunLimits.MostRuns / sets + 1, []));

@@ -63,10 +63,10 @@ public sealed class RecordTests
             {
                 Starts = [wrong, wrong with { EndedAtSeconds = double.NaN, EndedBy = null }, new ProcessStart(
                     RejoinClass.First, "access-001", Role.Access, "old", 0, 0, false) { IsNew = true }],
-                Upgrade = new UpgradeCourse(new SimTime(1_234_567_890_123),
+                Upgrade = new UpgradeTimeline(new SimTime(1_234_567_890_123),
                     [new RuleChange("new", 360, at, null, at), new RuleChange("newer", null, null, null, null)],
-                    [new LayerCourse("finality", [new Outage(at, at + SimDuration.FromSeconds(1))], []),
-                        new LayerCourse("sealing", [], [new Outage(SimTime.Zero, at), new Outage(at, null)])]),
+                    [new StageTimeline("finality", [new Outage(at, at + SimDuration.FromSeconds(1))], []),
+                        new StageTimeline("sealing", [], [new Outage(SimTime.Zero, at), new Outage(at, null)])]),
             },
         };
         Measurement read = RecordText.Read(RecordText.Write(with), Key).Measurement;
@@ -233,9 +233,9 @@ public sealed class RecordTests
         var measurement = new Measurement(Key,
             [
                 new MetricValue("mean-view-time", 0.1 + 0.2), new MetricValue("epoch-end-error", -1e-300),
-                new MetricValue("execution-lost", 147.5, Bound.AtLeast),
-                new MetricValue("joiner-margin", -3, Bound.AtMost),
-                new MetricValue("finality-p50", 1.6, Bound.InPart),
+                new MetricValue("execution-lost", 147.5, CensoringKind.AtLeast),
+                new MetricValue("joiner-margin", -3, CensoringKind.AtMost),
+                new MetricValue("finality-p50", 1.6, CensoringKind.InPart),
             ],
             finality, new ViewSeries(4, rows))
         {

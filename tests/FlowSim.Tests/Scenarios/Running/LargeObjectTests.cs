@@ -27,7 +27,7 @@ public sealed class LargeObjectTests
             """))[0];
         using Allocations allocations = new();
         new RunRecorder("id", run.Spec, run.Scenario.WarmupViews)
-            .Simulate(run.Key, isWatched: true, [], Seams.Default, CancellationToken.None);
+            .Simulate(run.Key, isWatched: true, [], TestHooks.Default, CancellationToken.None);
         Assert.That(allocations.LargeOnThisThread(), Is.Empty);
     }
 

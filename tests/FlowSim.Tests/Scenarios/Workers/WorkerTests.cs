@@ -175,9 +175,9 @@ public sealed class WorkerTests
     [Test, Long]
     public void A_worker_does_any_run_of_a_family_of_figures()
     {
-        Workbench here = new();
+        ValidationQueue here = new();
         PublishedFigures.All.Single(family => family.Id is "seven-nodes").Prepare(here);
-        using WorkSlot beside = new(WorkOrder.Of(Workbench.Kind, "seven-nodes"), null);
+        using WorkSlot beside = new(WorkOrder.Of(ValidationQueue.Kind, "seven-nodes"), null);
         foreach (string piece in (string[])["19", "20"])
         {
             string expected = here.Do(piece, CancellationToken.None);

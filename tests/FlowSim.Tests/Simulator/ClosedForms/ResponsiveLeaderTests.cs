@@ -49,7 +49,7 @@ public sealed class ResponsiveLeaderTests
         byte[] source = [.. Enumerable.Range(seed, 16).Select(i => (byte)i)];
         var leaders = new LeaderSelection(source, [0, 0], [.. Enumerable.Repeat(100UL, members)], new View(1));
         HashSet<int> isOff = [.. Enumerable.Range(0, members)
-            .OrderBy(member => new Luck((ulong)seed).For("who is off").Draw((ulong)member)).Take(off)];
+            .OrderBy(member => new KeyedRandom((ulong)seed).For("who is off").Draw((ulong)member)).Take(off)];
         int none = 0;
         for (int window = 0; window < total / views; window++)
         {

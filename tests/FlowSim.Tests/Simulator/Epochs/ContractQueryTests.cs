@@ -57,7 +57,7 @@ public sealed class ContractQueryTests
     private static List<(double At, int To)> Queries(Head head, int seed, bool refuses)
     {
         ContractQuestion question = new(new Backoff { Retries = 1, JitterPercent = 0 }, SimDuration.FromSeconds(5),
-            new Luck((ulong)seed).For("queries"));
+            new KeyedRandom((ulong)seed).For("queries"));
         List<(double, int)> sent = [];
         question.Begin(SimTime.Zero, head.LastSealed);
         while (question.IsOpen)

@@ -80,7 +80,7 @@ public sealed class SeedTests
            select Enumerable.Range(1, Seeds).Select(seed =>
            {
                ulong value = seedFor?.Invoke((ulong)seed) ?? (ulong)seed;
-               ulong draw = new Luck(value).For(purpose).About(key).Draw((ulong)occasion);
+               ulong draw = new KeyedRandom(value).For(purpose).About(key).Draw((ulong)occasion);
                return ((draw >> (32 - shift)) & uint.MaxValue) / 4_294_967_296.0;
            }).ToArray(),
     ];

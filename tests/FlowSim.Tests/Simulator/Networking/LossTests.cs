@@ -75,6 +75,6 @@ public sealed class LossTests
             "sweep: { network.sizes.proposal: [1kB, 100kB] }")).Scenarios[0];
         double?[] runtimes = [.. result.Samples.Select(sample => sample.Runs[0]["protocol-runtime"])];
         Assert.That(runtimes[1] - runtimes[0], Is.GreaterThan(0.1));
-        Assert.That(result.Findings.Select(finding => finding.Code), Does.Not.Contain(IdleKeyText.Code));
+        Assert.That(result.Findings.Select(finding => finding.Code), Does.Not.Contain(IneffectiveKeyText.Code));
     }
 }

@@ -42,7 +42,7 @@ public sealed class LateEpochTests
     [TestCase(10, 16, "its timeout was at 15.000000000 s")]
     public void A_timeout_is_due_when_the_timer_first_fires_in_a_known_epoch(int learns, int timesOut, string? broken)
     {
-        Cast cast = Ignorant();
+        CheckedNodes cast = Ignorant();
         TimeoutsAreDue invariant = new(cast);
         View view = new(5);
         invariant.On(new TraceEvent(SimTime.Zero, Late,
@@ -57,8 +57,8 @@ public sealed class LateEpochTests
     [TestCase(11, null)]
     public void A_node_must_catch_up_with_a_block_if_it_knew_its_epoch_when_it_became_final(int learns, string? broken)
     {
-        Cast cast = Ignorant();
-        LaggardsCatchUp invariant = new(cast, new Calm(cast));
+        CheckedNodes cast = Ignorant();
+        LaggardsCatchUp invariant = new(cast, new Stabilization(cast));
         Block block = cast.Root;
         while (block.Height.Value < 16) block = Block.On(block.View.Next, block, block.Qc, default, 0, null, true);
         foreach (int node in (int[])[0, 1, 3])
@@ -71,7 +71,7 @@ public sealed class LateEpochTests
     [Test]
     public void Each_view_is_known_since_the_first_news_of_it_after_the_last_restore()
     {
-        Cast cast = Ignorant();
+        CheckedNodes cast = Ignorant();
         SimTime Since(ulong view) => cast.KnownSince(Late, new View(view));
         cast.Teach(Late, new View(100), SimTime.FromSeconds(1));
         cast.Teach(Late, new View(200), SimTime.FromSeconds(2));
@@ -83,9 +83,9 @@ public sealed class LateEpochTests
         Assert.That((Since(100), Since(101)), Is.EqualTo((SimTime.FromSeconds(4), SimTime.Never)));
     }
 
-    private static Cast Ignorant()
+    private static CheckedNodes Ignorant()
     {
-        Cast cast = new(World);
+        CheckedNodes cast = new(World);
         cast.Unteach(Late);
         return cast;
     }

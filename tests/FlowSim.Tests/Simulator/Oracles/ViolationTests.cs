@@ -56,7 +56,7 @@ public sealed class ViolationTests
         var gap = spec.Epochs[^1] with { FirstView = new View(spec.Epochs[^1].FirstView.Value + 1) };
         run = run with { Spec = spec with { Epochs = [.. spec.Epochs.SkipLast(1), gap], Stop = Short(spec) } };
         var finished = new List<FinishedRun>();
-        new Execution(store, file, 1, isFresh: true, isWatched).Run(
+        new ParallelRunner(store, file, 1, isFresh: true, isWatched).Run(
             [run], finished.Add, _ => { }, CancellationToken.None);
         return finished;
     }

@@ -93,7 +93,7 @@ public sealed class ContentWorkTests
     }
 
     private static Processing ProcessingOf(ProcessingSpec spec, params NodeFault[] faults) =>
-        new([spec], faults, SomeChain.Nodes, NodeSpec.Keys(SomeChain.Nodes), new Luck(1));
+        new([spec], faults, SomeChain.Nodes, NodeSpec.Keys(SomeChain.Nodes), new KeyedRandom(1));
 
     private static ExecutionResult ResultOf(Block block, ulong previous) => ExecutionResult.Of(
         block, new ResultId(previous), [new Chunk(0, 1, default, default), new Chunk(1, 2, default, default)]);

@@ -21,7 +21,7 @@ public sealed class AccessRestartTests
         RestartedNetwork run = new(RestartedNetwork.Usual, $"seeds: [{seed}], duration: 130s",
             Describe(trouble, 20 + (seed % 10)));
         AssertClientsAgreeWithChain(run, 120);
-        Assert.That(Simulation.Run(run.Spec, [], Seams.Default with { Queue = () => new SimSharpQueue() }).Digest,
+        Assert.That(Simulation.Run(run.Spec, [], TestHooks.Default with { Queue = () => new SimSharpQueue() }).Digest,
             Is.EqualTo(run.Result.Digest), "the run is the same without deferred receipts");
     }
 

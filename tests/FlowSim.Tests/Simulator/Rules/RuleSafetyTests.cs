@@ -100,7 +100,7 @@ public sealed class RuleSafetyTests
     {
         RunSpec spec = Some.World().Without(6).Under("early");
         List<Notice> notices = [];
-        Seams planted = Planted(SafetyConstants.FlowGo with { FinalityNeedsDirectChild = false });
+        TestHooks planted = Planted(SafetyConstants.FlowGo with { FinalityNeedsDirectChild = false });
         InvariantViolation broken = Assert.Throws<InvariantViolation>(() => Simulation.Run(
             spec, [new Listener(entry => notices.Add(entry.Notice)), .. OracleCatalogue.All(spec)], planted))!;
 
@@ -119,9 +119,9 @@ public sealed class RuleSafetyTests
     public void OneContentPerBlock_is_broken_by_nodes_that_ignore_the_leader_rule() => Assert.That(
         Watched.Break<OneContentPerBlock>(
             Some.World().Under(new ConsensusRules { Leaders = new("turns", "", () => new UserRuleTests.InTurn()) }),
-            Seams.Default with { Participant = start => new Replica(start with { Parameters = Parameters.Shipped }) }),
+            TestHooks.Default with { Participant = start => new Replica(start with { Parameters = Parameters.Shipped }) }),
         Does.Contain("leads the view"));
 
-    private static Seams Planted(SafetyConstants constants) =>
-        Seams.Default with { Participant = start => new Replica(start with { Constants = constants }) };
+    private static TestHooks Planted(SafetyConstants constants) =>
+        TestHooks.Default with { Participant = start => new Replica(start with { Constants = constants }) };
 }

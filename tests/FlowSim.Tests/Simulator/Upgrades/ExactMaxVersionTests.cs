@@ -98,8 +98,8 @@ public sealed class ExactMaxVersionTests
         (string old, string next) = (Steps[step][0], Steps[step][1]);
         for (int seed = 1; seed <= Sizes.Of(1, full: 5); seed++)
         {
-            Luck.Purpose draws = new Luck((ulong)seed).For("mistakes").About((ulong)step);
-            long Time(ulong key, int from, int until) => from + Luck.Below(draws.Draw(key), until - from);
+            KeyedRandom.Purpose draws = new KeyedRandom((ulong)seed).For("mistakes").About((ulong)step);
+            long Time(ulong key, int from, int until) => from + KeyedRandom.Below(draws.Draw(key), until - from);
             string mistakes = string.Create(CultureInfo.InvariantCulture, $$"""
                 { act: swap, of: { role: execution, count: 2 }, at: {{Time(1, 3, 45)}}s, image: new },
                 { act: stage, of: { role: verification, count: 1 }, at: 1s, image: new },

@@ -41,7 +41,7 @@ public sealed class ExtensionTests
         SomeUpgrade.Run(SomeUpgrade.Spec with { Rollouts = [rollout] }, seconds: 1_000_000).Stops
             .Select(stop => (stop.At.TotalSeconds, stop.Node));
 
-    private static T Read<T>(Shape<T> format, string text) =>
+    private static T Read<T>(YamlShape<T> format, string text) =>
         format.Read(YamlText.Parse(new InputFile("s.yaml", Encoding.UTF8.GetBytes(text), text)));
 
     /// <summary>At the same time of one of several days.</summary>
@@ -51,8 +51,8 @@ public sealed class ExtensionTests
 
         public override SimDuration? Everybody => After(Nights - 1);
 
-        public override SimDuration? After(ulong decider, Luck.Purpose lots, Luck.Purpose delays) =>
-            After(Luck.Below(lots.Draw(decider), Nights));
+        public override SimDuration? After(ulong decider, KeyedRandom.Purpose lots, KeyedRandom.Purpose delays) =>
+            After(KeyedRandom.Below(lots.Draw(decider), Nights));
 
         private static SimDuration After(long night) => new(night * Day.Nanoseconds);
     }
@@ -60,6 +60,6 @@ public sealed class ExtensionTests
     /// <summary>One of so many of each role who were in no wave before.</summary>
     private sealed record PartOfRest(int Of, SimDuration Soak) : Wave(Soak)
     {
-        public override int Until(Standing at) => at.Next + (at.Count - at.Next + Of - 1) / Of;
+        public override int Until(WaveProgress at) => at.Next + (at.Count - at.Next + Of - 1) / Of;
     }
 }

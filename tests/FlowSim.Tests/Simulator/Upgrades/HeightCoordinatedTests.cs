@@ -3,7 +3,7 @@ namespace FlowSim.Tests.Upgrades;
 /// <summary>Upgrades at a height that beacons announce: where they hold, and where they fail as flow-go's do.</summary>
 internal sealed class HeightCoordinatedTests
 {
-    private static readonly HeightCoordinatedUpgrade Hcu = new(Others: new RoleStops(Verification: default(Stretch)));
+    private static readonly HeightCoordinatedUpgrade Hcu = new(Others: new RoleStops(Verification: default(StopRange)));
 
     /// <summary>Executors and verifiers stop at the boundary, and their operators change the image then.</summary>
     [Test]

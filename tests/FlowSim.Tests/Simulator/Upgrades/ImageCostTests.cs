@@ -59,7 +59,7 @@ public sealed class ImageCostTests
     {
         RunSpec spec = Planned(Text(Images("processing: { verify-timeout: 7ms, execute-block: 300ms }"), 40,
             "processing: { verify-timeout: 2ms, check-signature: 0s, execute-block: 100ms }")).Spec;
-        Processing processing = new(spec.AllProcessing, [], spec.Nodes, NodeSpec.Keys(spec.Nodes), new Luck(1));
+        Processing processing = new(spec.AllProcessing, [], spec.Nodes, NodeSpec.Keys(spec.Nodes), new KeyedRandom(1));
         processing.Runs(1, 1);
         Message.Timeout timeout = new(new View(1), Block.Root(default).Qc, null, new NodeId(2), 0);
         Assert.That(new[] { processing.CheckEnd(default, 0, 2, timeout), processing.CheckEnd(default, 1, 2, timeout) },
@@ -71,7 +71,7 @@ public sealed class ImageCostTests
     [Test]
     public void The_invariants_allow_for_the_slowest_image()
     {
-        SimDuration Longest(string validate) => new Calm(new Cast(Planned(Text(
+        SimDuration Longest(string validate) => new Stabilization(new CheckedNodes(Planned(Text(
             Images($"processing: {{ validate: {validate} }}"), 40, "processing: { validate: 10ms }")).Spec))
             .LongestDelay;
         Assert.That(Longest("510ms") - Longest("1ms"), Is.EqualTo(Millisecond.Times(500)));
@@ -86,7 +86,7 @@ public sealed class ImageCostTests
         RolloutImpact impact = RolloutImpact.Of([measured],
             ImpactPeriods.Of(SimTime.FromSeconds(40), new DivergenceWindow(default, SimTime.FromSeconds(150))))!;
         Assert.That(impact.LagTrend, Is.EqualTo(60 / 0.8 - 60 / 1.2).Within(3));
-        Assert.That(impact.Of(RolloutImpact.SealingLag)!.After.Bound, Is.EqualTo(Bound.AtLeast));
+        Assert.That(impact.Of(RolloutImpact.SealingLag)!.After.Bound, Is.EqualTo(CensoringKind.AtLeast));
     }
 
     /// <summary>A block is final two block intervals after its publication, once its grandchild is validated.</summary>

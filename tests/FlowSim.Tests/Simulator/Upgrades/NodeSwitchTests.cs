@@ -91,7 +91,7 @@ public sealed class NodeSwitchTests
 
         Assert.That(theirs, Is.InRange(1, SealsIn(world.Chain) - 1));
         Assert.That(HealthIndicators.Of(world.Run).UnverifiedSeals, Is.EqualTo(theirs));
-        Assert.That(RecordedTimeline.Of(world.Run.Course)!.Events.Count(one => one.Kind is LandmarkKind.UnapprovedSeal),
+        Assert.That(RecordedTimeline.Of(world.Run.Course)!.Events.Count(one => one.Kind is TimelineEventKind.UnapprovedSeal),
             Is.EqualTo(1));
     }
 
@@ -147,6 +147,6 @@ public sealed class NodeSwitchTests
             "duration: { time: 300s }; " + Rollout("collection", "flags: --ingest-max-tx-byte-size=10"))).Scenarios[0];
 
         Assert.That(result.Divergence!.Arms[0].Impact!.Of(RolloutImpact.TransactionFinality)!.After.Bound,
-            Is.EqualTo(Bound.AtLeast));
+            Is.EqualTo(CensoringKind.AtLeast));
     }
 }

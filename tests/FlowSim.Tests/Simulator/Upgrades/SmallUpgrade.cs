@@ -31,7 +31,7 @@ internal static class SmallUpgrade
     {
         List<TraceEvent> trace = [];
         RunRecord record = RunWork.Simulate(run, [new Listener(trace.Add), .. OracleCatalogue.All(run.Spec)],
-            Seams.Default, default);
+            TestHooks.Default, default);
         return (record.Measurement, trace);
     }
 

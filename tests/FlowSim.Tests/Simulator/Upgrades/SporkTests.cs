@@ -9,7 +9,7 @@ public sealed class SporkTests
 
     private static readonly SporkUpgrade Spork = new(new SporkPlan(1, At, SimDuration.FromSeconds(5)));
 
-    private static readonly Luck.Purpose Sensitivity = new Luck(Spec().Seed).For("sensitive chunk");
+    private static readonly KeyedRandom.Purpose Sensitivity = new KeyedRandom(Spec().Seed).For("sensitive chunk");
 
     [Test]
     public void A_network_that_begins_anew_executes_by_the_new_image_and_seals_on()

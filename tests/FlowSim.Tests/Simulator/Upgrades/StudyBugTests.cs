@@ -141,7 +141,7 @@ public sealed class StudyBugTests
                     upgrade-study: { change: { bug: { chunks-affected: 100%, when: warm, memory: 9 } } }
                 sets: [ { name: plain }, { name: canary, upgrade-study: { rollout: { canary: { soak: 2m } } } } ]
             """);
-        Statement statement = ResultText.Of(result);
+        ComposedAnswer statement = ResultText.Of(result);
 
         ResultBlock[] blocks =
             [.. statement.Parts.Results!.Blocks.Where(block => block.Rows[0].Key!.Metric is "halt-or-incorrect-seal")];

@@ -43,6 +43,6 @@ public sealed class SystemChunkTests
     {
         Behaviour both = new Behaviour(2, 0) { ChangesSystemChunk = true }.Plus(new Behaviour(key, 0));
         Assert.That(((bool[])[false, true]).Select(isSystem =>
-            both.OnChunk(isSystem).Differs(new Luck(1).For("chunks"), 7)), Is.EqualTo([false, true]));
+            both.OnChunk(isSystem).Differs(new KeyedRandom(1).For("chunks"), 7)), Is.EqualTo([false, true]));
     }
 }

@@ -40,7 +40,7 @@ public sealed class TimestampForkTests
         (Measurement measured, List<TraceEvent> trace) = Run(run);
         Dictionary<BlockId, Block> blocks = trace.Select(entry => entry.Notice).OfType<Notice.Built>()
             .ToDictionary(built => built.Block.Id, built => built.Block);
-        Luck.Purpose chance = new Luck(run.Spec.Seed).For("sensitive chunk");
+        KeyedRandom.Purpose chance = new KeyedRandom(run.Spec.Seed).For("sensitive chunk");
         var executed = (from entry in trace
                         where entry.Notice is Notice.Executed
                         let result = ((Notice.Executed)entry.Notice).Result
@@ -86,7 +86,7 @@ public sealed class TimestampForkTests
         RunSpec spec = Planned(Text(Everybody, 40)).Spec;
         Block root = Block.Root(spec.Epochs[0].FirstView);
         Block child = Block.On(root.View.Next, root, QuorumCertificate.Trusted(root.View, root.Id), new NodeId(0));
-        var cast = new Cast(spec);
+        var cast = new CheckedNodes(spec);
         TimestampsRise oracle = new(cast, new KnownBlocks(cast));
         void Build(Block block) => oracle.On(new TraceEvent(default, block.Proposer, new Notice.Built(block, default)));
         Build(child.Stamped(Activation, root));

@@ -9,10 +9,10 @@ public sealed class ShortcutTests
 {
     private const string Phases = "staking-views: 500, dkg-phase-views: 20, safety-threshold: 10";
 
-    private static readonly Seams Plain = Seams.Default with
+    private static readonly TestHooks Plain = TestHooks.Default with
     {
         Participant = start => new PlainCore(new Replica(start)),
-        Keeper = (_, keeper) => new PlainKeeper((StateKeeper)keeper),
+        Keeper = (_, keeper) => new PlainKeeper((ProtocolStateEngine)keeper),
     };
 
     [Test]
@@ -173,13 +173,13 @@ public sealed class ShortcutTests
     private static bool Compare(RunSpec spec, bool gossip)
     {
         if (gossip) spec = spec.WithGossip();
-        (string seen, long turns) = Seen(spec, Seams.Default, filters: true);
+        (string seen, long turns) = Seen(spec, TestHooks.Default, filters: true);
         (string plain, long all) = Seen(spec, Plain, filters: false);
         Assert.That(seen, Is.EqualTo(plain), $"seed {spec.Seed}");
         return turns < all;
     }
 
-    private static (string Seen, long Turns) Seen(RunSpec spec, Seams seams, bool filters)
+    private static (string Seen, long Turns) Seen(RunSpec spec, TestHooks seams, bool filters)
     {
         var queue = new Counted();
         var observer = new RunObserver(new RunKey("scenario", "set", spec.Seed), spec, 0, filters);
@@ -211,10 +211,10 @@ public sealed class ShortcutTests
 
         public void Step(SimTime now, in Input input, Effects into) => core.Step(now, input, into);
 
-        public Worth WorthOf(Message message) => core.WorthOf(message);
+        public FilterResult WorthOf(Message message) => core.WorthOf(message);
     }
 
-    private sealed class PlainKeeper(StateKeeper keeper) : IEngine, IPayloads, IStandings, IBeaconKeys
+    private sealed class PlainKeeper(ProtocolStateEngine keeper) : IEngine, IPayloads, IEjectionStatus, IBeaconKeys
     {
         public object? Saved => keeper.Saved;
 
@@ -231,7 +231,7 @@ public sealed class ShortcutTests
 
         public bool Admits(NodeId sender, Message message) => keeper.Admits(sender, message);
 
-        public Worth WorthOf(Message message) => keeper.WorthOf(message);
+        public FilterResult WorthOf(Message message) => keeper.WorthOf(message);
 
         public void Incorporated(SimTime now, Block block, Effects into) => keeper.Incorporated(now, block, into);
 

@@ -7,7 +7,7 @@ internal sealed class FirstBlock : IMeter
 {
     public static readonly MetricDefinition Time = new("first-block", "s",
         "Time from the start of the run to the first block that is final at any node.",
-        Criterion.Absolute(Good.Lower, 0.25, "a quarter of a second"), Unfinished.Nothing, 3)
+        Criterion.Absolute(PreferredDirection.Lower, 0.25, "a quarter of a second"), CensoringPolicy.Nothing, 3)
     { Label = "time to the first block" };
 
     public static readonly MeterKind Kind = new([Time], (_, _) => new FirstBlock())

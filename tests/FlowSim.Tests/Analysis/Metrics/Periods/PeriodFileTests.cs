@@ -56,7 +56,7 @@ public sealed class PeriodFileTests
     {
         var file = ScenarioFile.Of("s.yaml", Text($"{Late}; sets: [ {{ name: defaults }}, {{ name: fast, epoch: "
             + "{ target-view-time: 500ms }, flags: --cruise-ctl-max-view-duration=610ms } ]"));
-        Measurement[] runs = OnRecord.Simulate(file, file.Scenarios[0], new MemoryRuns(), default).Measured;
+        Measurement[] runs = ScenarioRuns.Simulate(file, file.Scenarios[0], new MemoryRuns(), default).Measured;
         OverlaidCondition? chart = OverlaidCondition.Of("", [.. runs.Select(run => (run, (RunSpec?)null))]);
         IEnumerable<double> back = chart!.Sets
             .Select(set => chart.PointsOf(set.Errors).Last(point => Math.Abs(point[1]) > Recovery.BandSeconds)[0]);

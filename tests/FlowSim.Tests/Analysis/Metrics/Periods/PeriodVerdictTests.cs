@@ -86,7 +86,7 @@ public sealed class PeriodVerdictTests
         // Under the second set, the epoch catches up with its schedule at full speed until the run ends.
         ScenarioResult result = Result($"seeds: 1..10; duration: 2m; decides: [{P50}, block-rate]; "
             + "sets: [ { name: a }, { name: b, epoch: { behind-schedule: 20m } } ]");
-        Assert.That(result.Change("block-rate", "b").Verdict, Is.EqualTo(Claim.Better));
+        Assert.That(result.Change("block-rate", "b").Verdict, Is.EqualTo(VerdictKind.Better));
         Assert.That(result.Decision!.Winners, Is.Empty);
     }
 
@@ -104,7 +104,7 @@ public sealed class PeriodVerdictTests
     {
         ScenarioResult result = Result("seeds: 1..8; decides: [recovery-time]; sets: [ { name: same }, "
             + $"{{ name: trial, set-config: [ {Live("30s", "600ms")}, {Live("70s", "910ms")} ] }} ]");
-        Assert.That(result.Change("recovery-time", "trial").Verdict, Is.EqualTo(Claim.Worse));
+        Assert.That(result.Change("recovery-time", "trial").Verdict, Is.EqualTo(VerdictKind.Worse));
     }
 
     [Test]
@@ -123,10 +123,10 @@ public sealed class PeriodVerdictTests
     {
         var file = ScenarioFile.Of("s.yaml", Text($"decides: [{P50}]; conditions: [ {{ name: late, {Late} }} ]; "
             + $"sets: [ {{ name: a }}, {{ name: b, {LowGains} }} ]"));
-        OnRecord on = OnRecord.Simulate(file, file.Scenarios[0], new MemoryRuns(), default);
+        ScenarioRuns on = ScenarioRuns.Simulate(file, file.Scenarios[0], new MemoryRuns(), default);
         RobustnessResult robustness = RobustnessResult.Of(on.Robustness.Worlds, null);
         Assert.That(robustness.WorstCases.Select(one => one.Metric), Has.All.EqualTo($"{P50}:after"));
-        Assert.That(RobustnessStatement.Tables(robustness).Single().Rows.Select(row => row[2]), Has.All.EndsWith(" s"));
+        Assert.That(RobustnessTopic.Tables(robustness).Single().Rows.Select(row => row[2]), Has.All.EndsWith(" s"));
     }
 
     [Test]

@@ -37,7 +37,7 @@ public sealed class RunPeriodTests
     {
         Measurement run = Run($"upgrade: {{ {Images(LowGains)}, {Rollout("20m")} }}; duration: 10m; {Nodes(7)}");
         Assert.That((run.Periods!.Settling, run[$"{P50}:after"]), Is.EqualTo((Settling.TooShort, (double?)null)));
-        Assert.That(run.Find($"{P50}:during")!.Value.Bound, Is.EqualTo(Bound.AtLeast));
+        Assert.That(run.Find($"{P50}:during")!.Value.Bound, Is.EqualTo(CensoringKind.AtLeast));
     }
 
     [Test]
@@ -49,7 +49,7 @@ public sealed class RunPeriodTests
     {
         Measurement run = Run($"set-config: [ {Live("40s", "700ms")} ]");
         Assert.That((run.Periods!.Settling, run.Find("recovery-length")!.Value.Bound),
-            Is.EqualTo((Settling.Settled, Bound.AtLeast)));
+            Is.EqualTo((Settling.Settled, CensoringKind.AtLeast)));
     }
 
     [Test, Long]
@@ -63,7 +63,7 @@ public sealed class RunPeriodTests
     {
         Measurement run = Run($"faults: [ {Crash("60s..", "count: 3")} ]; may-halt: true");
         Assert.That((run.Periods!.Settling, run[$"{P50}:after"]), Is.EqualTo((Settling.Halted, (double?)null)));
-        Assert.That(run.Find($"{P50}:recovery")!.Value.Bound, Is.EqualTo(Bound.AtLeast));
+        Assert.That(run.Find($"{P50}:recovery")!.Value.Bound, Is.EqualTo(CensoringKind.AtLeast));
         Assert.That(run[$"{P99}:before"], Is.LessThan(4));
     }
 

@@ -43,8 +43,8 @@ public sealed class WaitWindowTests
         Assert.That(waits.ShareBeyond(10).FindHighest(windows)!.Value.Share, Is.EqualTo(15 / 120.0).Within(1e-9));
     }
 
-    [TestCase(1, Bound.None), TestCase(30, Bound.AtLeast)]
-    public void Open_waits_censor_the_highest_quantile_only_if_they_could_raise_it(int open, Bound bound)
+    [TestCase(1, CensoringKind.None), TestCase(30, CensoringKind.AtLeast)]
+    public void Open_waits_censor_the_highest_quantile_only_if_they_could_raise_it(int open, CensoringKind bound)
     {
         WaitWindows waits = new();
         foreach (int second in Enumerable.Range(0, 600))

@@ -80,7 +80,7 @@ public sealed class BaselineDecisionTests
             .. With(Noisy("a", 3), _ => 5), .. With(Noisy("b", 3), _ => 5), .. With(Noisy("poor", 9), _ => 5),
         ];
         SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 30), null, []);
-        var shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)]);
+        var shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]);
         ScenarioResult result = SetEvaluation.Of(Judged([P50], runs) with { Shortlist = shortlist });
 
         Assert.That(result.Decision!.Outcome, Is.EqualTo(outcome));

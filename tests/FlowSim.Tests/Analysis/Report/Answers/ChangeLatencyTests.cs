@@ -94,7 +94,7 @@ public sealed class ChangeLatencyTests
 
         PhaseEstimates finality = PhasesOf(result, ChangeMeasure.BlockFinality);
 
-        Assert.That((finality.Before!.Censoring, finality.During!.Censoring), Is.EqualTo((Bound.None, Bound.AtLeast)));
+        Assert.That((finality.Before!.Censoring, finality.During!.Censoring), Is.EqualTo((CensoringKind.None, CensoringKind.AtLeast)));
         Assert.That(finality.After, Is.Null);
     }
 
@@ -108,7 +108,7 @@ public sealed class ChangeLatencyTests
         PhaseEstimates seal = PhasesOf(result, ChangeMeasure.TransactionSeal);
 
         Assert.That((result.Subject, LatencySubject.IsOf(result)), Is.EqualTo((AnswerSubject.Risk, false)));
-        Assert.That(PeriodClaims.Of(result).Tables, Has.Count.EqualTo(1));
+        Assert.That(PeriodTopic.Of(result).Tables, Has.Count.EqualTo(1));
         Assert.That(seal.After!.Value, Is.EqualTo(seal.Before!.Value).Within(1.5));
         Assert.That(seal.During!.Value, Is.InRange(seal.Before.Value + 5, seal.Peak!.Value - 5));
     }

@@ -99,9 +99,9 @@ public sealed class CommitteeSizeTests
             [.. DecisionTests.Runs("a", 3, _ => [(P50, 2)]), .. DecisionTests.Runs("b", 3, _ => [(P50, 2)])];
         Criteria criteria = Criteria.Usual.Deciding with { Committees = [new("a", 4, ""), new("b", 7, "")] };
         SetLimit limit = new(new Limit(MetricCatalogue.Named(P50), null, 1), null, []);
-        JudgedStudy judged = JudgedStudy.Of(runs, criteria) with
+        StudyComparison judged = StudyComparison.Of(runs, criteria) with
         {
-            Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)]),
+            Shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]),
         };
         Assert.That(ResultText.Of(SetEvaluation.Of(judged)).Answer, Does.StartWith(
             "The limit on median finality latency is not confirmed at any level, for consensus nodes from 4 up to 7 "

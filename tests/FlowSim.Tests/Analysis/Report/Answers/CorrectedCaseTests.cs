@@ -24,11 +24,11 @@ public sealed class CorrectedCaseTests
     [Test, Long]
     public void Overshoot_does_not_grow_with_the_length_of_the_run()
     {
-        Bounded?[] brief = Overshoots(With(AnswerCases.Text("long-overshoot"), "3800s", "380s"));
-        Assert.That(brief.Select(one => one?.Bound), Is.All.EqualTo(Bound.None));
+        CensoredValue?[] brief = Overshoots(With(AnswerCases.Text("long-overshoot"), "3800s", "380s"));
+        Assert.That(brief.Select(one => one?.Bound), Is.All.EqualTo(CensoringKind.None));
         Assert.That(Overshoots(AnswerCases.Text("long-overshoot")), Is.EqualTo(brief));
 
-        static Bounded?[] Overshoots(string text) =>
+        static CensoredValue?[] Overshoots(string text) =>
             [.. Simulate.Yaml(text).Scenarios.Single().Samples[0].Runs.Select(run => run.Find("overshoot"))];
     }
 

@@ -60,7 +60,7 @@ public sealed class DecisionLineTests
             .. Runs("a", 10, seed => [(P50, 2), (Timeouts, seed % 2 == 0 ? 10 : 50)]),
         ];
         SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 30), null, []);
-        var shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)]);
+        var shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]);
 
         Assert.That(FirstLine(Judged([P50], runs) with { Shortlist = shortlist }), Does.StartWith(expected));
     }
@@ -100,7 +100,7 @@ public sealed class DecisionLineTests
     public void A_censored_metric(double median, string expected)
     {
         Measurement[] censored = [.. Set("a", (P50, median))
-            .Select(run => run with { Values = [.. run.Values, new(P99, 4, Bound.AtLeast)] })];
+            .Select(run => run with { Values = [.. run.Values, new(P99, 4, CensoringKind.AtLeast)] })];
         Assert.That(Verdict(Judged([P50, P99], Set("today", (P50, 3), (P99, 5)), censored)), Is.EqualTo(expected));
     }
 
@@ -115,11 +115,11 @@ public sealed class DecisionLineTests
     [TestCase("a b", "no set is shown to beat a. a is ahead of b.")]
     public void Among_the_sets_that_flow_go_has(string sets, string expected)
     {
-        JudgedStudy judged = Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)), Set("b", (P50, 2.01)));
+        StudyComparison judged = Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)), Set("b", (P50, 2.01)));
         ScenarioResult result = SetEvaluation.Of(judged);
         Decision decision = new DecisionRule(judged.Worlds, null, set => sets.Split(' ').Contains(set)).Decide();
 
-        Assert.That(new DecisionLine(result, decision, new ReadoutNames(result)) { IsInFlowGo = true }.Text(),
+        Assert.That(new DecisionLine(result, decision, new DisplayNames(result)) { IsInFlowGo = true }.Text(),
             Is.EqualTo($"In today's flow-go, {expected}"));
     }
 
@@ -140,7 +140,7 @@ public sealed class DecisionLineTests
     public void A_win_that_rests_on_halted_runs()
     {
         ScenarioResult result = WithWinner();
-        Contrast atWorst = result.Decision!.Gains[0] with { Verdict = Claim.Incomplete, IsBetterAtWorst = true };
+        Contrast atWorst = result.Decision!.Gains[0] with { Verdict = VerdictKind.Incomplete, IsBetterAtWorst = true };
 
         Assert.That(Line(result, result.Decision with { Gains = [], Open = [atWorst] }),
             Is.EqualTo("a is best if halted runs count at their worst."));
@@ -158,7 +158,7 @@ public sealed class DecisionLineTests
     public void Sets_that_cannot_differ()
     {
         ScenarioResult result = WithWinner();
-        Contrast same = result.Decision!.Gains[0] with { Verdict = Claim.Undecided, CannotDiffer = true };
+        Contrast same = result.Decision!.Gains[0] with { Verdict = VerdictKind.Undecided, CannotDiffer = true };
 
         Assert.That(Line(result, Opened(result) with { Gains = [], Open = [same] }),
             Is.EqualTo(NoGain + "today and a cannot differ in the deciding metrics."));
@@ -196,7 +196,7 @@ public sealed class DecisionLineTests
     private static ScenarioResult WithDivergence(int runsOfLeader)
     {
         Measurement[] runs = [.. Arm("today", divergedRuns: 20), .. Arm("a", runsOfLeader)];
-        JudgedStudy judged = MadeUpArms.Judge(runs);
+        StudyComparison judged = MadeUpArms.Judge(runs);
         ScenarioResult result = SetEvaluation.Of(judged) with
         {
             Arms = [new("today", "today", "hcu"), new("a", "a", "hcu")],
@@ -229,15 +229,15 @@ public sealed class DecisionLineTests
     };
 
     private static string Line(ScenarioResult result, Decision decision) =>
-        new DecisionLine(result, decision, new ReadoutNames(result)).Text();
+        new DecisionLine(result, decision, new DisplayNames(result)).Text();
 
-    private static string Verdict(JudgedStudy judged)
+    private static string Verdict(StudyComparison judged)
     {
         ScenarioResult result = SetEvaluation.Of(judged);
         return Line(result, result.Decision!);
     }
 
-    private static string FirstLine(JudgedStudy judged) => FirstLine(SetEvaluation.Of(judged));
+    private static string FirstLine(StudyComparison judged) => FirstLine(SetEvaluation.Of(judged));
 
     private static string FirstLine(ScenarioResult result) => ResultText.Of(result).Parts.Answer[0];
 }

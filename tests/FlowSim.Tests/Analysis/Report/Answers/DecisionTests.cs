@@ -35,7 +35,7 @@ public sealed class DecisionTests
     [TestCase(3.5, DecisionOutcome.TradeOff)]
     public void Conditions_count_like_the_base_case(double onBadDay, DecisionOutcome outcome)
     {
-        JudgedStudy judged = Judged([P50], Set("today", (P50, 2)), Set("other", (P50, 1.8))) with
+        StudyComparison judged = Judged([P50], Set("today", (P50, 2)), Set("other", (P50, 1.8))) with
         {
             Conditions = [new("bad-day", Judged([P50], Set("today", (P50, 3)), Set("other", (P50, onBadDay))))],
         };
@@ -69,7 +69,7 @@ public sealed class DecisionTests
         Decision decision = Decision.Of(Judged([P50, P99], Set("today", (P50, 2), (P99, 5)),
             Runs("other", 10, seed => [(P50, 1.5 + 0.002 * seed), (P99, seed == 0 ? 60 : 6)])));
         Assert.That((decision.Outcome, decision.Gains.Single().Metric, decision.Open.Single().Verdict),
-            Is.EqualTo((DecisionOutcome.Inconclusive, P50, Claim.Undecided)));
+            Is.EqualTo((DecisionOutcome.Inconclusive, P50, VerdictKind.Undecided)));
     }
 
     [Test]
@@ -106,7 +106,7 @@ public sealed class DecisionTests
     [Test]
     public void A_set_that_halts_more_often_does_not_win_because_the_other_halts_too()
     {
-        JudgedStudy judged = Judged([P50], Set("safe", (P50, 2)), Set("fast", (P50, 1))) with
+        StudyComparison judged = Judged([P50], Set("safe", (P50, 2)), Set("fast", (P50, 1))) with
         {
             Conditions = [new("outage", Judged([P50], Halting("safe", 1), Halting("fast", 6)))],
         };
@@ -139,7 +139,7 @@ public sealed class DecisionTests
         SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, most), null, []);
         Decision decision = Decision.Of(Judged([P50], runs) with
         {
-            Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)]),
+            Shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]),
         });
         Assert.That((decision.Outcome, decision.Winners.SingleOrDefault()), Is.EqualTo((outcome, winner)));
     }
@@ -161,7 +161,7 @@ public sealed class DecisionTests
             Set("longer", (P50, 3), (Timeouts, 186), ("wait-over-10s", 0.2))));
         Contrast drawback = result.Drawbacks.Single().Contrast;
         Assert.That((drawback.Set, drawback.Reference, drawback.Metric, drawback.Verdict, drawback.Higher),
-            Is.EqualTo(("today", "longer", Timeouts, Claim.Differs, 10)));
+            Is.EqualTo(("today", "longer", Timeouts, VerdictKind.Differs, 10)));
         Assert.That(drawback.Difference!.Value, Is.EqualTo(58).Within(1e-9));
     }
 
@@ -194,9 +194,9 @@ public sealed class DecisionTests
         const int Studies = 60;
         int wrong = Enumerable.Range(0, Studies).Count(study =>
         {
-            Luck.Purpose noise = new Luck((ulong)study).For("noise");
+            KeyedRandom.Purpose noise = new KeyedRandom((ulong)study).For("noise");
             ulong draw = 0;
-            JudgedStudy World() => Judged([P50, P99], [.. "abc".Select(set => Runs($"{set}", 12,
+            StudyComparison World() => Judged([P50, P99], [.. "abc".Select(set => Runs($"{set}", 12,
                 _ => [(P50, 2 + noise.Draw(draw++) % 1000 / 1e3), (P99, 5 + noise.Draw(draw++) % 1000 / 2e2)]))]);
             return Decision.Of(World() with { Conditions = [new("x", World()), new("y", World())] }).Outcome
                 is not DecisionOutcome.Inconclusive;
@@ -204,8 +204,8 @@ public sealed class DecisionTests
         Assert.That(wrong, Is.LessThanOrEqualTo(Studies / 20));
     }
 
-    internal static JudgedStudy Judged(string[] decides, params Measurement[][] sets) =>
-        JudgedStudy.Of([.. sets.SelectMany(set => set)], Criteria.Usual with { Decides = decides });
+    internal static StudyComparison Judged(string[] decides, params Measurement[][] sets) =>
+        StudyComparison.Of([.. sets.SelectMany(set => set)], Criteria.Usual with { Decides = decides });
 
     /// <summary>Ten runs about some values.</summary>
     internal static Measurement[] Set(string name, params (string Metric, double Value)[] values) =>

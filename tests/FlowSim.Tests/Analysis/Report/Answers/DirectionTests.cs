@@ -11,13 +11,13 @@ public sealed class DirectionTests
     [TestCase(-0.05, "ahead"), TestCase(0.05, "behind")]
     public void A_change_at_the_margin_has_a_direction_in_every_format(double change, string word)
     {
-        JudgedStudy judged = Study(change, spread: 0.02);
+        StudyComparison judged = Study(change, spread: 0.02);
         ScenarioResult result = SetEvaluation.Of(judged);
         using StringWriter csv = new();
         CompareCsv.Write(csv, judged);
         string[] lines = csv.ToString().Split('\n');
 
-        Assert.That(result.Find(P50, "a")!.VersusBaseline!.Verdict, Is.EqualTo(Claim.Undecided));
+        Assert.That(result.Find(P50, "a")!.VersusBaseline!.Verdict, Is.EqualTo(VerdictKind.Undecided));
         Assert.That(result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
         Assert.That(Words(result, judged), Has.All.StartWith(word));
         Assert.That(lines[2].Split(',')[lines[0].Split(',').IndexOf("direction")], Is.EqualTo(word));
@@ -26,7 +26,7 @@ public sealed class DirectionTests
     [Test]
     public void Results_and_charts_have_one_word_for_a_likely_change()
     {
-        JudgedStudy judged = Study(0.5, spread: 0.02, seeds: 7);
+        StudyComparison judged = Study(0.5, spread: 0.02, seeds: 7);
         Assert.That(Words(SetEvaluation.Of(judged), judged), Has.All.StartWith("likely worse"));
     }
 
@@ -42,7 +42,7 @@ public sealed class DirectionTests
     [Test]
     public void A_change_at_the_margin_opens_the_answer_and_asks_for_no_seeds([Values(10, 200)] int seeds)
     {
-        JudgedStudy judged = Study(-0.051, spread: 0.04, seeds);
+        StudyComparison judged = Study(-0.051, spread: 0.04, seeds);
         AnswerParts parts = Parts(judged);
 
         Assert.That(parts.Answer[0], Is.EqualTo("a is ahead of today, but the gain may be negligible."));
@@ -54,7 +54,7 @@ public sealed class DirectionTests
     [TestCase(-0.2, 0.8, "--until-decided"), TestCase(-0.09, 0.11, "--seeds")]
     public void Next_asks_for_the_seeds_of_the_forecast(double change, double spread, string option)
     {
-        JudgedStudy judged = Study(change, spread);
+        StudyComparison judged = Study(change, spread);
         int seeds = judged.Metrics[0].Others[0].SeedsNeeded!.Value;
         Assert.That(Parts(judged).Next.Single().Text, Does.Contain($"{option} {seeds}"));
     }
@@ -67,7 +67,7 @@ public sealed class DirectionTests
     public void The_direction_orders_sets_whose_medians_say_otherwise()
     {
         // Two runs move the median of p99 against b, which is no significant loss.
-        JudgedStudy judged = Judged([P50, P99],
+        StudyComparison judged = Judged([P50, P99],
             Runs("today", 20, seed => [(P50, 2), (P99, seed < 11 ? 5 : 9)]),
             Runs("b", 20, seed => [(P50, 1.99), (P99, seed < 9 ? 5 : 9)]));
         Assert.That(Decision.Of(judged).Ranking.Select(one => one.Set), Is.EqualTo(["b", "today"]));
@@ -86,8 +86,8 @@ public sealed class DirectionTests
     public void A_set_that_stalls_longer_is_not_ahead_per_block(double longWaits, bool isAhead)
     {
         const string PerBlock = "finality-p50";
-        JudgedStudy judged = Judged([PerBlock], Set("today", (PerBlock, 3), (Standstill.Tells.Name, 0)),
-            Set("a", (PerBlock, 2.999), (Standstill.Tells.Name, longWaits)));
+        StudyComparison judged = Judged([PerBlock], Set("today", (PerBlock, 3), (StallGuard.Tells.Name, 0)),
+            Set("a", (PerBlock, 2.999), (StallGuard.Tells.Name, longWaits)));
         Assert.That(judged.Metrics[0].Others[0].Direction, Is.EqualTo(isAhead ? PairedDirection.Ahead : null));
     }
 
@@ -95,7 +95,7 @@ public sealed class DirectionTests
     public void Censored_runs_count_against_a_direction(int censored, bool isAhead)
     {
         Measurement[] runs = [.. Set("a", (P50, 1.99)).Select((run, i) =>
-            i < censored ? run with { Values = [run.Values[0] with { Bound = Bound.AtLeast }] } : run)];
+            i < censored ? run with { Values = [run.Values[0] with { Bound = CensoringKind.AtLeast }] } : run)];
         Assert.That(Judged([P50], Set("today", (P50, 2)), runs).Metrics[0].Others[0].Direction,
             Is.EqualTo(isAhead ? PairedDirection.Ahead : null));
     }
@@ -103,7 +103,7 @@ public sealed class DirectionTests
     [Test]
     public void Rare_slow_runs_keep_a_set_from_being_ahead()
     {
-        JudgedStudy judged = Judged([P50], Runs("today", 200, _ => [(P50, 2)]),
+        StudyComparison judged = Judged([P50], Runs("today", 200, _ => [(P50, 2)]),
             Runs("a", 200, seed => [(P50, seed % 5 == 0 ? 2.3 : 1.99)]));
         Assert.That(judged.Metrics[0].Others[0].Direction, Is.Null);
     }
@@ -111,19 +111,19 @@ public sealed class DirectionTests
     [Test]
     public void A_mean_that_few_runs_make_gives_no_direction_however_many_seeds_there_are()
     {
-        JudgedStudy judged = Judged([P50], Runs("today", 200, _ => [(P50, 2)]),
+        StudyComparison judged = Judged([P50], Runs("today", 200, _ => [(P50, 2)]),
             Runs("a", 200, seed => [(P50, seed % 3 == 0 ? 1.85 : 2)]));
         Assert.That(judged.Metrics[0].Others[0].Direction, Is.Null);
     }
 
     /// <summary>The paired differences lie evenly about a change.</summary>
-    private static JudgedStudy Study(double change, double spread, int seeds = 10) => Judged([P50],
+    private static StudyComparison Study(double change, double spread, int seeds = 10) => Judged([P50],
         Runs("today", seeds, _ => [(P50, 2)]),
         Runs("a", seeds, seed => [(P50, 2 + change + spread * (seed / (seeds - 1.0) - 0.5))]));
 
-    private static AnswerParts Parts(JudgedStudy judged) => ResultText.Of(SetEvaluation.Of(judged)).Parts;
+    private static AnswerParts Parts(StudyComparison judged) => ResultText.Of(SetEvaluation.Of(judged)).Parts;
 
-    private static string[] Words(ScenarioResult result, JudgedStudy judged) =>
+    private static string[] Words(ScenarioResult result, StudyComparison judged) =>
     [
         ResultText.Of(result).Parts.Results!.Blocks[0].Rows[1].Verdict,
         DifferenceChart.Of(result, "Differences", [P50])!.Facets[0].Rows[^1].Badge,

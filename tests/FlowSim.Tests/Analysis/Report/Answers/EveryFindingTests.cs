@@ -66,8 +66,8 @@ public sealed partial class EveryFindingTests
         {
             Upgrade = Run([]).Upgrade! with { Changes = [new RuleChange("new", 9, null, null, null)] },
         }),
-        ["called-off"] = () => Upgrade(Run([]), arm => arm with { Recovery = new([], [new(0, Bound.None)], 0, 0, 1) }),
-        ["spork"] = () => Upgrade(Run([]), arm => arm with { Recovery = new([], [new(0, Bound.None)], 0, 1, 0) }),
+        ["called-off"] = () => Upgrade(Run([]), arm => arm with { Recovery = new([], [new(0, CensoringKind.None)], 0, 0, 1) }),
+        ["spork"] = () => Upgrade(Run([]), arm => arm with { Recovery = new([], [new(0, CensoringKind.None)], 0, 1, 0) }),
         ["no-effect"] = () => Plain() with { IdleKeys = [new("network.jitter", "there is one node", "remove it")] },
         ["ignored-flag"] = () => Plain() with { IgnoredFlags = ["--chunk-alpha is not applied: it has no value."] },
         ["stuck-nodes"] = () => Upgrade(Run([Case(CaseKind.Restart, 150) with { IsStuck = true }])),
@@ -108,10 +108,10 @@ public sealed partial class EveryFindingTests
         string sentence = finding.Text("message")!;
         Assert.That(sentence, Does.Match(@"^\S+ \S+ \S+ ").And.Not.Match(@"\b[A-Z]{4,}  "));
 
-        Statement statement = ResultText.Of(result);
+        ComposedAnswer statement = ResultText.Of(result);
         string line = $"{sentence} [{code}]";
         Assert.That(Flat(Terminal(statement)), Does.Contain(line));
-        Assert.That(StatementWriter.Markdown(statement).Replace("\\", ""), Does.Contain(line));
+        Assert.That(ComposedAnswerWriter.Markdown(statement).Replace("\\", ""), Does.Contain(line));
         JsonElement page = Page(result), parts = page.GetProperty("parts"), problems = parts.GetProperty("problems");
         string[] sentences = problems.Texts("sentences");
         Assert.That(page.GetProperty("details").Texts("findings").Concat(sentences).First(), Does.EndWith(line));
@@ -166,7 +166,7 @@ public sealed partial class EveryFindingTests
     public void A_stall_that_lasts_to_the_end_without_a_halt_is_an_outage()
     {
         ScenarioResult result =
-            Older(run => run with { Values = [.. run.Values, new("longest-finality-gap", 200, Bound.AtLeast)] });
+            Older(run => run with { Values = [.. run.Values, new("longest-finality-gap", 200, CensoringKind.AtLeast)] });
         Assert.That(ResultText.FindingsOf(result).Single().Message,
             Is.EqualTo("Finalization stalled for at least 3.3 min in 10 of 10 runs, until the run ended."));
     }
@@ -182,7 +182,7 @@ public sealed partial class EveryFindingTests
         {
             Shortlist = max is null ? null : Shortlist.Of(
                 [new SetLimit(new Limit(MetricCatalogue.Named(P50), null, max), null, [])],
-                [new RunsThere("calm", runs)]),
+                [new VariantRuns("calm", runs)]),
         });
     }
 
@@ -219,10 +219,10 @@ public sealed partial class EveryFindingTests
         return result with { Tune = new TuneResult("today", [set], choice, null) };
     }
 
-    private static string Terminal(Statement statement)
+    private static string Terminal(ComposedAnswer statement)
     {
         using StringWriter text = new();
-        StatementWriter.WriteTerminal(text, statement, null);
+        ComposedAnswerWriter.WriteTerminal(text, statement, null);
         return text.ToString();
     }
 

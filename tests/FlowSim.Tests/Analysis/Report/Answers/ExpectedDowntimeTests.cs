@@ -9,7 +9,7 @@ public sealed class ExpectedDowntimeTests
     [Test]
     public void Outages_in_a_minority_of_runs_decide_although_the_medians_are_equal()
     {
-        JudgedStudy judged = Judge(Arm("a", seed => seed % 5 < 2 ? 3_000 : 0), Arm("b", _ => 0));
+        StudyComparison judged = Judge(Arm("a", seed => seed % 5 < 2 ? 3_000 : 0), Arm("b", _ => 0));
         Assert.That(judged.Metrics[0].Baseline.Estimate!.Value, Is.EqualTo(Pause + 0.4 * 3_000).Within(1e-9));
         Assert.That(Decision.Of(judged).Winners, Is.EqualTo(["b"]));
     }
@@ -18,7 +18,7 @@ public sealed class ExpectedDowntimeTests
     [Test]
     public void The_interval_allows_for_an_unseen_outage_of_the_mean_length()
     {
-        JudgedStudy judged = Judge(Arm("a", seed => seed switch { 1 => 1_000, 2 => 5_000, _ => 0 }), Arm("b", _ => 0));
+        StudyComparison judged = Judge(Arm("a", seed => seed switch { 1 => 1_000, 2 => 5_000, _ => 0 }), Arm("b", _ => 0));
         Assert.That(judged.Metrics[0].Others[0].Figure.Estimate!.High,
             Is.EqualTo(Pause + 3_000 * (1 - Math.Pow(0.025, 1 / 40d))).Within(1e-3));
     }
@@ -31,8 +31,8 @@ public sealed class ExpectedDowntimeTests
         Assert.That(decision.Winners, Is.Empty);
     }
 
-    private static JudgedStudy Judge(params IEnumerable<Measurement>[] arms) =>
-        JudgedStudy.Of([.. arms.SelectMany(runs => runs)], Criteria.Usual with { Decides = [Metric] });
+    private static StudyComparison Judge(params IEnumerable<Measurement>[] arms) =>
+        StudyComparison.Of([.. arms.SelectMany(runs => runs)], Criteria.Usual with { Decides = [Metric] });
 
     private static IEnumerable<Measurement> Arm(string set, Func<int, double> outage, string? failure = null) =>
         Enumerable.Range(1, 40).Select(seed => new Measurement(new RunKey("s", set, (ulong)seed),

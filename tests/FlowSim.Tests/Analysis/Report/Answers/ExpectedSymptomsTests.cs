@@ -82,7 +82,7 @@ public sealed class ExpectedSymptomsTests
         Assert.That(StateWith(older), Is.EqualTo(LimitState.Unconfirmed));
 
         LimitState? StateWith(Measurement last) => new SetLimit(new Limit(HealthObserver.Symptoms, null, 0), null, [])
-            .Of(last.Key.Set, new RunsThere(JudgedThere.Calm, [.. calm[..9], last])) switch
+            .Of(last.Key.Set, new VariantRuns(VariantComparison.Calm, [.. calm[..9], last])) switch
         {
             null => null,
             { IsShown: true } => LimitState.Broken,

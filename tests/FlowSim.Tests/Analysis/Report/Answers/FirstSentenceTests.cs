@@ -17,7 +17,7 @@ public sealed class FirstSentenceTests
     {
         ScenarioResult result = SetEvaluation.Of(Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)),
             Runs("noisy", 10, seed => [(P50, seed % 2 == 0 ? 1 : 4)])));
-        Statement said = ResultText.Of(result);
+        ComposedAnswer said = ResultText.Of(result);
         Assert.That(result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
         Assert.That(said.Parts.Answer, Is.EqualTo(["a beats today; it is not separated from noisy.",
             "For a:", "  median finality: 2.01 s, vs 3.01 s with today"]));
@@ -26,7 +26,7 @@ public sealed class FirstSentenceTests
     [Test]
     public void The_key_numbers_describe_the_set_that_beats_the_baseline()
     {
-        JudgedStudy judged = Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)),
+        StudyComparison judged = Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)),
             Runs("noisy", 10, seed => [(P50, seed < 6 ? 1 : 6)]));
         ScenarioResult result = SetEvaluation.Of(judged);
         Assert.That(result.Decision!.Leader, Is.EqualTo("noisy"));
@@ -43,9 +43,9 @@ public sealed class FirstSentenceTests
             .. Runs("noisy", 10, seed => [(P50, seed % 2 == 0 ? 1 : 4), (Timeouts, 5)]),
         ];
         SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 30), null, []);
-        Statement said = Said(Judged([P50], runs) with
+        ComposedAnswer said = Said(Judged([P50], runs) with
         {
-            Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)]),
+            Shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]),
         });
         Assert.That(said.Parts.Answer.Take(2),
             Is.EqualTo(["No set is shown to beat today.", "10 seeds cannot separate a and noisy."]));
@@ -55,7 +55,7 @@ public sealed class FirstSentenceTests
     [Test]
     public void The_answer_names_the_drawbacks_of_the_recommended_set()
     {
-        JudgedStudy judged = Judged([P50], Set("today", (P50, 3), (Timeouts, 100), (EndError, 0.1)),
+        StudyComparison judged = Judged([P50], Set("today", (P50, 3), (Timeouts, 100), (EndError, 0.1)),
             Set("fast", (P50, 2), (Timeouts, 300), (EndError, -35)));
         Assert.That(Said(judged).Parts.Answer.TakeLast(3),
             Is.EqualTo(["Against fast:", "  epochs end 35.0 s early", "  also worse in local timeouts"]));
@@ -78,7 +78,7 @@ public sealed class FirstSentenceTests
     [Test]
     public void A_tie_among_better_sets_keeps_the_gain_over_the_baseline()
     {
-        Statement said = Said(Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)), Set("b", (P50, 2.01))));
+        ComposedAnswer said = Said(Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)), Set("b", (P50, 2.01))));
         Assert.That(said.Parts.Answer, Is.EqualTo(["a beats today; it is ahead of b.", "b also beats today.",
             "For a:", "  median finality: 2.01 s, vs 3.01 s with today"]));
     }
@@ -87,7 +87,7 @@ public sealed class FirstSentenceTests
     [TestCase(40, false)]
     public void Better_is_about_typical_runs_below_forty_seeds(int seeds, bool isTypical)
     {
-        Statement said = Said(Judged([P50], Runs("today", seeds, _ => [(P50, 3)]),
+        ComposedAnswer said = Said(Judged([P50], Runs("today", seeds, _ => [(P50, 3)]),
             Runs("a", seeds, seed => [(P50, 2 + 0.001 * seed)])));
         Assert.That(said.Parts.Assumptions.Select(row => row.Text),
             Has.Exactly(isTypical ? 1 : 0).Contains("not only on typical runs"));
@@ -117,13 +117,13 @@ public sealed class FirstSentenceTests
     [Test]
     public void Inconclusive_beside_an_interval_without_zero_gives_margin_and_seeds()
     {
-        JudgedStudy judged = Judged([P50], Set("today", (P50, 2)),
+        StudyComparison judged = Judged([P50], Set("today", (P50, 2)),
             Runs("a", 10, seed => [(P50, 1.8 + 0.025 * (seed * 7 % 10))]));
         ScenarioResult result = SetEvaluation.Of(judged);
         Contrast open = result.Decision!.Open.Single();
-        Assert.That((open.Verdict, open.Difference!.High < 0), Is.EqualTo((Claim.Undecided, true)));
+        Assert.That((open.Verdict, open.Difference!.High < 0), Is.EqualTo((VerdictKind.Undecided, true)));
         string seeds = FormattableString.Invariant($"about {open.SeedsNeeded} seeds should decide");
-        Statement said = ResultText.Of(result);
+        ComposedAnswer said = ResultText.Of(result);
         Assert.That(said.Answer, Does.StartWith("No set is shown to beat today. 10 seeds cannot separate the sets."));
         Assert.That(said.Parts.Assumptions.Single(row => row.Label is "seeds").Text,
             Does.Contain("0.050 s margin").And.Contain(seeds));
@@ -153,19 +153,19 @@ public sealed class FirstSentenceTests
         SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 30), null, []);
         Assert.That(Said(Judged([], runs) with
         {
-            Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)]),
+            Shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]),
         }).Answer, Is.EqualTo("slow meets the limits; fast breaks one."));
     }
 
     [Test]
     public void The_best_arm_does_not_hide_its_halts_under_any_condition([Values] bool isInBaseCase)
     {
-        JudgedStudy judged = Study(isInBaseCase) with { Conditions = [new("slow", Study(!isInBaseCase))] };
+        StudyComparison judged = Study(isInBaseCase) with { Conditions = [new("slow", Study(!isInBaseCase))] };
         string where = isInBaseCase ? "in the base case" : "under condition 'slow'";
         Assert.That(OfArms(judged).Parts.Answer, Has.One.StartWith("safe leads, but has a problem")
             .And.One.Match($"^Finalization halted in 2 of 20 runs with safe {where}"));
 
-        static JudgedStudy Study(bool halts) => JudgedStudy.Of(
+        static StudyComparison Study(bool halts) => StudyComparison.Of(
         [
             .. MadeUpArms.Arm("today", Enumerable.Repeat((0.75, 0.0), 20)),
             .. MadeUpArms.Arm("safe", Enumerable.Range(0, 20).Select(i => (0.0, halts && i < 2 ? 1.0 : 0))),
@@ -198,9 +198,9 @@ public sealed class FirstSentenceTests
         Assert.That(DivergenceText.Answer(lucky), Does.Match(@"\ba \(by chance\)"));
     }
 
-    private static Statement Said(JudgedStudy judged) => ResultText.Of(SetEvaluation.Of(judged));
+    private static ComposedAnswer Said(StudyComparison judged) => ResultText.Of(SetEvaluation.Of(judged));
 
-    private static Statement OfArms(JudgedStudy judged) => ResultText.Of(SetEvaluation.WithArms(
+    private static ComposedAnswer OfArms(StudyComparison judged) => ResultText.Of(SetEvaluation.WithArms(
         SetEvaluation.Of(judged), judged, [.. judged.Study.Sets.Select(set => new StudyArm(set, set, "hcu"))]) with
     {
         Divergence = MadeUpRuns.Result([.. judged.Study.Sets.Select(set => MadeUpRuns.Run([], set: set))]),

@@ -15,7 +15,7 @@ public sealed class FourArmTests
         int[] halts = [Seeds, 0, haltsOfRival, 2];
         Measurement[] runs = [.. Sets.SelectMany((set, i) =>
             MadeUpArms.Arm(set, Enumerable.Range(0, Seeds).Select(run => (0.0, run < halts[i] ? 1.0 : 0))))];
-        var judged = JudgedStudy.Of(runs, Criteria.Usual with { Decides = [WindowMetrics.Halted.Name] });
+        var judged = StudyComparison.Of(runs, Criteria.Usual with { Decides = [WindowMetrics.Halted.Name] });
         DivergenceResult rates = Rates(0, 0, 0, 0);
         ScenarioResult result = SetEvaluation.Of(judged) with
         {
@@ -43,7 +43,7 @@ public sealed class FourArmTests
         { ByConstruction = isRuledOut ? StructuralZero.SameRules : null };
         rates = rates with { Arms = [rates.Arms[0] with { Roles = [role with { Kinds = [zero] }] }] };
 
-        Assert.That(new FrequencyText(rates, Tally.Of("diverged-per-node-upgrade")!).Sentences(),
+        Assert.That(new FrequencyText(rates, CountedRate.Of("diverged-per-node-upgrade")!).Sentences(),
             Is.EqualTo($"Execution nodes diverged in {words} of 2 node upgrades."));
     }
 

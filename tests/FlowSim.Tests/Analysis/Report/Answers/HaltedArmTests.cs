@@ -68,7 +68,7 @@ public sealed class HaltedArmTests
                 Is.EqualTo([Name(1), Name(0)]));
         }
 
-        JudgedStudy limited = Judged([Paused], new Limit(WindowMetrics.Paused, null, 25), dead, live);
+        StudyComparison limited = Judged([Paused], new Limit(WindowMetrics.Paused, null, 25), dead, live);
         Assert.That(limited.Shortlist!.Sets.Select(set => set.IsIn), Is.EqualTo([false, true]));
     }
 
@@ -88,7 +88,7 @@ public sealed class HaltedArmTests
     [Test]
     public void Runs_without_a_pause_do_not_rule_one_out()
     {
-        JudgedStudy judged = Judged([Paused], null, [.. Enumerable.Repeat(new Course(0, 0, 1), 5)]);
+        StudyComparison judged = Judged([Paused], null, [.. Enumerable.Repeat(new Course(0, 0, 1), 5)]);
         // A pause lasts over 10 s, and five runs leave a chance of 1 - 0.025^(1/5) for one.
         Assert.That(SetEvaluation.Of(judged).Find(Paused, Name(0))!.Estimate!.High,
             Is.GreaterThan(10 * (1 - Math.Pow(0.025, 0.2))));
@@ -99,7 +99,7 @@ public sealed class HaltedArmTests
     {
         Assert.That(High(10.2), Is.GreaterThanOrEqualTo(High(0)).And.GreaterThan(180 * (1 - Math.Sqrt(0.025))));
 
-        static double High(double pause) => SetEvaluation.Of(JudgedStudy.Of(
+        static double High(double pause) => SetEvaluation.Of(StudyComparison.Of(
             [.. ((double[])[0, pause]).Select((one, seed) => new Course(0, one, 1).Measured("a", seed) with
             {
                 PlannedPause = 180,
@@ -125,18 +125,18 @@ public sealed class HaltedArmTests
 
     private static string Name(int arm) => $"arm-{(char)('a' + arm)}";
 
-    private static JudgedStudy Judged(string[] aims, Limit? limit, params Course[][] arms)
+    private static StudyComparison Judged(string[] aims, Limit? limit, params Course[][] arms)
     {
         Measurement[] runs = [.. arms.SelectMany((arm, i) => arm.Select((run, seed) => run.Measured(Name(i), seed)))];
         Criteria criteria = Criteria.Usual with { Decides = aims };
-        return JudgedStudy.Of(runs, criteria) with
+        return StudyComparison.Of(runs, criteria) with
         {
             Shortlist = limit is null ? null
-                : Shortlist.Of([new SetLimit(limit, null, [])], [new RunsThere("calm", runs)]),
+                : Shortlist.Of([new SetLimit(limit, null, [])], [new VariantRuns("calm", runs)]),
         };
     }
 
-    private static (int, bool, bool) Standing(JudgedStudy judged, string set)
+    private static (int, bool, bool) Standing(StudyComparison judged, string set)
     {
         var decision = Decision.Of(judged);
         return (decision.Ranking.Select(one => one.Set).ToList().IndexOf(set),

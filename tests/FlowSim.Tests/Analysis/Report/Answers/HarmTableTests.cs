@@ -32,30 +32,30 @@ public sealed class HarmTableTests
 
     private static readonly Dictionary<string, Func<Planted, string>> Kinds = new()
     {
-        ["comparison"] = runs => Answer(Evaluation.Evaluate(runs.Of(Length, Decides, Sets))),
-        ["best baseline"] = runs => Answer(Evaluation.Evaluate(
+        ["comparison"] = runs => Answer(Evaluator.Evaluate(runs.Of(Length, Decides, Sets))),
+        ["best baseline"] = runs => Answer(Evaluator.Evaluate(
             runs.Of(Length, Decides, "sets: [ { name: fast }, { name: slow, hotstuff-min-timeout: 2s } ]"))),
-        ["condition"] = runs => Answer(Evaluation.Evaluate(
+        ["condition"] = runs => Answer(Evaluator.Evaluate(
             (runs with { Condition = "behind" }).Of(Length, Decides, Sets,
             "conditions: [ { name: behind, epoch: { behind-schedule: 5s } } ]"))),
-        ["limits"] = runs => Answer(Evaluation.Evaluate(runs.Of(Length, Limits, Sets))),
-        ["committees"] = runs => Answer(Evaluation.Evaluate(
+        ["limits"] = runs => Answer(Evaluator.Evaluate(runs.Of(Length, Limits, Sets))),
+        ["committees"] = runs => Answer(Evaluator.Evaluate(
             runs.Of(Length, Limits, "sets: [ { name: slow }, { name: fast, consensus-nodes: 11 } ]"))),
-        ["map"] = runs => Answer(Evaluation.Evaluate(runs.Of(Length, Sets,
+        ["map"] = runs => Answer(Evaluator.Evaluate(runs.Of(Length, Sets,
             "map: { x: { name: offline, share: [0%, 25%], "
             + "fault: { crash: { role: consensus }, during: 0s.. } }, y: { name: set, sets: [fast, slow] }, "
             + "outcome: { metric: wait-to-finality-p50, max: 2.5 } }"))),
         ["sensitivity"] = runs => Varied(runs, VariantEvaluation.Sensitivity),
         ["robustness"] = runs => Varied(runs, VariantEvaluation.Robustness),
         ["tune"] = Tuned,
-        ["upgrade study"] = runs => Answer(Evaluation.Evaluate(runs.Of(Hcu, Decides, $"{Arms} ]"))),
-        ["sweep with a trend"] = runs => Answer(Evaluation.Evaluate(runs.Of(Hcu, Decides, Sweep))),
+        ["upgrade study"] = runs => Answer(Evaluator.Evaluate(runs.Of(Hcu, Decides, $"{Arms} ]"))),
+        ["sweep with a trend"] = runs => Answer(Evaluator.Evaluate(runs.Of(Hcu, Decides, Sweep))),
         ["flat sweep"] = runs =>
-            Answer(Evaluation.Evaluate(runs.Of(Hcu, "decides: [diverged-execution-share]", Sweep))),
-        ["downtime"] = runs => Answer(Evaluation.Evaluate(runs.Of(Hcu, $"{Arms} ]"))),
-        ["best in flow-go"] = runs => Answer(Evaluation.Evaluate(runs.Of(Hcu,
+            Answer(Evaluator.Evaluate(runs.Of(Hcu, "decides: [diverged-execution-share]", Sweep))),
+        ["downtime"] = runs => Answer(Evaluator.Evaluate(runs.Of(Hcu, $"{Arms} ]"))),
+        ["best in flow-go"] = runs => Answer(Evaluator.Evaluate(runs.Of(Hcu,
             Arms + ", { name: other, upgrade-study: { verifiers: like-execution, max-version: exact } } ]"))),
-        ["rule rollout"] = runs => Answer(Evaluation.Evaluate(runs.Of("upgrade-study: { "
+        ["rule rollout"] = runs => Answer(Evaluator.Evaluate(runs.Of("upgrade-study: { "
             + "strategies: [rolling], rollout: { over: 1m }, change: { rules: { broadcast-qc: true } }, "
             + "recovery: runbook }"))),
         ["report and watch"] = Badge,
@@ -99,7 +99,7 @@ public sealed class HarmTableTests
     [Test]
     public void Sets_that_share_a_harm_are_still_ranked([ValueSource(nameof(Codes))] string harm)
     {
-        ScenarioOutcome outcome = Evaluation.Evaluate(new Planted(harm) { IsShared = true }.Of(Length, Decides, Sets));
+        ScenarioOutcome outcome = Evaluator.Evaluate(new Planted(harm) { IsShared = true }.Of(Length, Decides, Sets));
         Assert.That(outcome.Result.Decision!.Winners, Is.EqualTo(["fast"]));
         Assert.That(outcome.Result.Decision.Ranking.Select(set => set.Harms), Has.All.EqualTo((string[])[harm]));
         Assert.That(Answer(outcome), Does.Match($"fast is best.*With every set, .*({Words[harm]})"));
@@ -110,7 +110,7 @@ public sealed class HarmTableTests
     [TestCase(4UL, SetPlace.Winner)]
     [TestCase(5UL, SetPlace.SealsIncorrectly)]
     public void Significantly_more_incorrect_seals_disqualify(ulong seeds, SetPlace place) => Assert.That(
-        Evaluation.Evaluate(new Planted("incorrect-seal") { Seeds = seeds }.Of(Length, Decides,
+        Evaluator.Evaluate(new Planted("incorrect-seal") { Seeds = seeds }.Of(Length, Decides,
             Sets[..^1] + ", { name: fast-too, hotstuff-min-timeout: 2s } ]")).Result.Decision!
             .PlaceOf("fast").Place, Is.EqualTo(place));
 
@@ -121,19 +121,19 @@ public sealed class HarmTableTests
     private static ScenarioFile FileOf(params string[] keys) =>
         ScenarioFile.Of("s.yaml", Head + string.Concat(keys.Select(key => $"    {key}\n")));
 
-    private static string Varied(Planted runs, Func<OnRecord, ModelVariants, ScenarioOutcome> evaluate) =>
+    private static string Varied(Planted runs, Func<ScenarioRuns, ModelVariants, ScenarioOutcome> evaluate) =>
         Answer(evaluate(runs.Of(Variants.Value.Plan), Variants.Value.Worlds));
 
     private static string Tuned(Planted runs)
     {
-        JudgedStudy judged = runs.Of(Length, Decides, Sets).Judged;
+        StudyComparison judged = runs.Of(Length, Decides, Sets).Judged;
         ProposedSet set = new("fast", [new ChangedParameter("hotstuff-min-timeout", "2s", "1045ms", false)]);
         return Answer(TuneEvaluation.With(
             SetEvaluation.Of(judged), judged, TuneEvaluation.Of(judged, [set], searchedFlags: true)));
     }
 
     private static string Badge(Planted runs) =>
-        SetBadge.Of(Evaluation.Evaluate(runs.Of(Length, Decides, Sets)).Result, "fast").Text;
+        SetBadge.Of(Evaluator.Evaluate(runs.Of(Length, Decides, Sets)).Result, "fast").Text;
 
     /// <summary>Copies of one healthy run, with planted values.</summary>
     private sealed record Planted(string? Code)
@@ -148,14 +148,14 @@ public sealed class HarmTableTests
 
         public string? Condition { get; init; }
 
-        public OnRecord Of(params string[] keys) =>
+        public ScenarioRuns Of(params string[] keys) =>
             Of(Plans.GetOrAdd(string.Join('\n', keys), _ => Plan.Of(FileOf(keys))));
 
-        public OnRecord Of(IReadOnlyList<PlannedRun> plan)
+        public ScenarioRuns Of(IReadOnlyList<PlannedRun> plan)
         {
             RunRecord healthy = Healthy.GetOrAdd(plan[0].Id, _ => new Lazy<RunRecord>(
-                () => RunWork.Simulate(plan[0], [], Seams.Default, CancellationToken.None))).Value;
-            return OnRecord.LoadWithVariants(
+                () => RunWork.Simulate(plan[0], [], TestHooks.Default, CancellationToken.None))).Value;
+            return ScenarioRuns.LoadWithVariants(
                 plan[0].Scenario, plan.Select(run => run.Scenario).Distinct().Skip(1), plan,
                 run => healthy with { Measurement = WithHealth(Changed(healthy.Measurement, run)) }, [], null);
         }

@@ -10,7 +10,7 @@ public sealed class LastingHarmTests
     {
         DivergenceCase[] repaired =
             [Diverged(3) with { Divergence = new NodeDivergence(At(210), 7) { RepairedAt = At(310) } }, Back(3)];
-        Statement statement = ResultText.Of(ResultOf(Run([Diverged(1), Diverged(2), Back(1), .. repaired])));
+        ComposedAnswer statement = ResultText.Of(ResultOf(Run([Diverged(1), Diverged(2), Back(1), .. repaired])));
         Assert.That(statement.Answer, Does.Contain("did not repair"));
         Assert.That(statement.Details, Has.One.Match("in 1 of 1 run, .* stayed diverged"));
         Assert.That(RollbackText.Of(ResultOf(Run([Diverged(2), .. repaired]))).List(), Is.Empty);

@@ -93,7 +93,7 @@ public sealed class LatencyBudgetTests
     public void A_shard_keeps_the_budget()
     {
         PlannedRun run = SmallUpgrade.Planned(Text);
-        RunRecord record = RunWork.Simulate(run, [], Seams.Default, default);
+        RunRecord record = RunWork.Simulate(run, [], TestHooks.Default, default);
         PackedRun shard = new(record.Build, [.. MetricCatalogue.All.Select(metric => metric.Name)]);
         Assert.That(shard.Read(record.Id, shard.Write(record), run.Key).Measurement.Budget!.Numbers,
             Is.EqualTo(record.Measurement.Budget!.Numbers));

@@ -33,7 +33,7 @@ public sealed class LeadingSetTests
             },
         };
         Measurement[] today = Set("today", (P50, 3), (View, 0.8), (Rate, 1.25));
-        var judged = JudgedStudy.Of([.. today, .. Set("new", (P50, 2), (View, view), (Rate, 1 / view))], criteria);
+        var judged = StudyComparison.Of([.. today, .. Set("new", (P50, 2), (View, view), (Rate, 1 / view))], criteria);
         IEnumerable<string> found =
             SetEvaluation.Of(judged).Drawbacks.Select(one => $"{one.Contrast.Metric} {one.Kind}");
         Assert.That(string.Join(", ", found), Is.EqualTo(expected));
@@ -42,8 +42,8 @@ public sealed class LeadingSetTests
     [Test]
     public void A_marker_means_one_thing_in_all_charts()
     {
-        JudgedStudy calm = Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)));
-        JudgedStudy judged = calm with { Conditions = [new JudgedThere("offline", calm)] };
+        StudyComparison calm = Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)));
+        StudyComparison judged = calm with { Conditions = [new VariantComparison("offline", calm)] };
         Series[] all = [.. Overview.Of(SetEvaluation.Of(judged), judged, []).Charts.OfType<Intervals>()
             .SelectMany(chart => chart.Series).Distinct()];
         Assert.That(all.Select(one => one.Name), Is.EquivalentTo(["today", "a"]));
@@ -71,7 +71,7 @@ public sealed class LeadingSetTests
                     epoch: { target-view-time: 600ms }
                     flags: --hotstuff-min-timeout=845ms --cruise-ctl-max-view-duration=710ms
             """).Scenarios[0];
-        Statement statement = ResultText.Of(result);
+        ComposedAnswer statement = ResultText.Of(result);
         Assert.That(statement.Conclusion, Does.Contain("also beats today").And.Contain(" s with today"));
         Assert.That(statement.Drawbacks, Has.One.Contain("33% more blocks to execute"));
         foreach (Section section in (Section[])[Section.Drawbacks, Section.Evidence])

@@ -119,7 +119,7 @@ public sealed class OverrideTests
             $"conditions: [ {{ name: c, {(isReversed ? Reversed : "")}{condition} }} ]",
             seed / 4 == 1 ? "limits: [ { metric: wait-to-finality-p50, max: 0.1, than: own } ]" : ""));
         Assert.That(result.Estimates.Select(one => one.VersusBaseline).Concat(result.Contrasts)
-            .Select(one => one?.Verdict), Has.None.AnyOf(Claim.Better, Claim.Worse, Claim.Differs));
+            .Select(one => one?.Verdict), Has.None.AnyOf(VerdictKind.Better, VerdictKind.Worse, VerdictKind.Differs));
         Assert.That(result.Decision!.Winners, Is.Empty);
         Assert.That(result.Decision.At(SetPlace.BreaksLimit), Is.Empty);
         Assert.That(result.Findings.Any(one => one.Code is Code), Is.EqualTo(!isReversed && seed % 4 < 3));
@@ -146,7 +146,7 @@ public sealed class OverrideTests
     public void Equal_sets_are_identical_under_a_condition_that_overrides_them() => Assert.That(
         Result(Study($"conditions: [ {{ name: late, chance: 50%, {Reversed}{Late} }} ]",
                 $"sets: [ {{ name: inherits }}, {{ name: restates, upgrade-study: {{ {Prompt} }} }} ]"))
-            .Contrasts.Select(one => one.Verdict).Distinct(), Is.EqualTo([Claim.Identical]));
+            .Contrasts.Select(one => one.Verdict).Distinct(), Is.EqualTo([VerdictKind.Identical]));
 
     [Test]
     [Long]
@@ -214,7 +214,7 @@ public sealed class OverrideTests
         var file = ScenarioFile.Of("s.yaml",
             Study(QuickRestores, $"sets: [ {{ name: a }}, {{ name: b, upgrade-study: {{ {set} }} }} ]"));
         StudySource source = file.Scenarios[0].StudySource!;
-        IReadOnlyList<OtherWorld> variants = StudyInputs.Of(source.Text, source.Profile, file.Files)
+        IReadOnlyList<ModelVariant> variants = StudyInputs.Of(source.Text, source.Profile, file.Files)
             .Single(one => name == one.Name.Text).Instead;
         Assert.That(string.Join(' ', variants.Select(one => one.Name.Text)), Is.EqualTo(levels));
         WrittenScenario varied = StudyInputs.Applied(source.Text, variants[^1]);

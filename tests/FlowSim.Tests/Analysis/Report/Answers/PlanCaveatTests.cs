@@ -37,8 +37,8 @@ public sealed class PlanCaveatTests
     [Test]
     public void The_manual_lists_the_cause_of_every_rule()
     {
-        string[] causes = [.. PlanRules.All.OfType<Noted<PlannedRun>>().Select(rule => rule.Caveat)
-            .Concat(PlanRules.All.OfType<Noted<PlannedRun[]>>().Select(rule => rule.Caveat)).OfType<string>()];
+        string[] causes = [.. PlanRules.All.OfType<WarningRule<PlannedRun>>().Select(rule => rule.Caveat)
+            .Concat(PlanRules.All.OfType<WarningRule<PlannedRun[]>>().Select(rule => rule.Caveat)).OfType<string>()];
         Assert.That(causes, Is.Not.Empty);
         foreach (string cause in causes)
             Assert.That(Repository.Text("docs/reference/causes.md"), Does.Contain($"`{cause}`"));

@@ -26,21 +26,21 @@ public sealed class PrintedFigureTests
     [TestCase(new[] { 360.0 }, new[] { 89.0 }, "89 s to 6 min or more")]
     public void The_length_of_several_stalls_holds_for_each(double[] ended, double[] censored, string words)
     {
-        Bounded[] all =
-            [.. ended.Select(one => new Bounded(one)), .. censored.Select(one => new Bounded(one, Bound.AtLeast))];
-        Assert.That($"{Figure.Longest(all)}", Is.EqualTo(words));
+        CensoredValue[] all =
+            [.. ended.Select(one => new CensoredValue(one)), .. censored.Select(one => new CensoredValue(one, CensoringKind.AtLeast))];
+        Assert.That($"{FormattedValue.Longest(all)}", Is.EqualTo(words));
     }
 
     [Test]
     public void Pooled_sets_keep_their_shortest_stall() => Assert.That(
-        Figure.Largest([Figure.Longest([70, 600]), Figure.Duration(new Bounded(300, Bound.AtLeast))]).Words.Text,
+        FormattedValue.Largest([FormattedValue.Longest([70, 600]), FormattedValue.Duration(new CensoredValue(300, CensoringKind.AtLeast))]).Words.Text,
         Is.EqualTo("70 s to 10 min or more"));
 
     [TestCase(-0.0001, "0 pp")]
     [TestCase(-0.004, "-0.4 pp")]
     [TestCase(0.32, "+32 pp")]
     public void A_difference_has_a_sign_unless_it_rounds_to_zero(double gap, string cell) =>
-        Assert.That(new Figure(gap, Notation.Points) { IsDifference = true }.Cell.Text, Is.EqualTo(cell));
+        Assert.That(new FormattedValue(gap, Notation.Points) { IsDifference = true }.Cell.Text, Is.EqualTo(cell));
 
     [Test]
     public void A_label_replaces_a_set_in_a_limit_and_no_other_word()

@@ -43,7 +43,7 @@ public sealed class ProgramInterfaceTests
             (ProblemKind.ExpectationMissed, 5, 5, ResultStatus.CheckFailed),
         }));
         Assert.That(result.Find("finality-p50", "shipped")!.Estimate,
-            Has.Property(nameof(IntervalEstimate.Censoring)).EqualTo(Bound.AtLeast));
+            Has.Property(nameof(IntervalEstimate.Censoring)).EqualTo(CensoringKind.AtLeast));
 
         using Tiny tiny = new(Halting);
         string terminal = tiny.Run().Output;

@@ -12,12 +12,12 @@ internal sealed class RandomStudy
     /// <summary>None; a halt; a run that ends in a stall; a missed expectation or an unreached fault.</summary>
     public const int Troubles = 4;
 
-    private readonly Luck.Purpose luck;
+    private readonly KeyedRandom.Purpose luck;
     private ulong draws;
 
     public RandomStudy(int number)
     {
-        luck = new Luck((ulong)number).For("study");
+        luck = new KeyedRandom((ulong)number).For("study");
         Kind = Kinds[number % Kinds.Length];
         int trouble = number / Kinds.Length % Troubles;
         int sets = 1 + (number + number / Kinds.Length) % 5;

@@ -8,9 +8,9 @@ public sealed class RareBreachTests
     private const string P99 = "wait-to-finality-p99";
     private const string Forks = "execution-forks";
 
-    [TestCase(Bound.None, "worst: 40.0 s"), TestCase(Bound.AtLeast, "worst: at least 40.0 s")]
-    [TestCase(Bound.InPart, "censored by a halt")]
-    public void The_short_answer_of_one_set_counts_the_runs_that_break_a_limit(Bound bound, string worst) =>
+    [TestCase(CensoringKind.None, "worst: 40.0 s"), TestCase(CensoringKind.AtLeast, "worst: at least 40.0 s")]
+    [TestCase(CensoringKind.InPart, "censored by a halt")]
+    public void The_short_answer_of_one_set_counts_the_runs_that_break_a_limit(CensoringKind bound, string worst) =>
         Assert.That(Short(Limited(P99, 25, null, Spiking("base", bound))),
             Does.Contain("base meets the limits in typical runs, but breaks one in 2 of 20 runs.")
                 .And.Contain($"base breaks {P99} ≤ 25 s in 2 of 20 runs ({worst}), although its median"));
@@ -19,7 +19,7 @@ public sealed class RareBreachTests
     public void A_set_that_meets_the_limits_has_its_breach_told_although_it_does_not_win()
     {
         string said = Short(Limited(P99, 25, null,
-            [.. Runs("steady", 20, _ => [(P99, 1)]), .. Spiking("spiky", Bound.None)]));
+            [.. Runs("steady", 20, _ => [(P99, 1)]), .. Spiking("spiky", CensoringKind.None)]));
         Assert.That(said, Does.Contain("steady and spiky meet the limits in typical runs.")
             .And.Contain($"spiky breaks {P99} ≤ 25 s in 2 of 20 runs"));
     }
@@ -27,7 +27,7 @@ public sealed class RareBreachTests
     [Test]
     public void Without_a_winner_every_set_has_its_breach_told()
     {
-        JudgedStudy judged = Limited(P99, 25, null, [.. Spiking("a", Bound.None), .. Spiking("b", Bound.None)], P99);
+        StudyComparison judged = Limited(P99, 25, null, [.. Spiking("a", CensoringKind.None), .. Spiking("b", CensoringKind.None)], P99);
         ScenarioResult result = SetEvaluation.Of(judged);
         Assert.That(result.Decision!.Winners, Is.Empty);
         Assert.That(result.PartsShown().AffectedBy("limit"), Is.EqualTo(["a: 2", "b: 2"]));
@@ -38,14 +38,14 @@ public sealed class RareBreachTests
     [Test]
     public void The_row_of_a_limit_also_counts_a_set_that_it_rules_out()
     {
-        JudgedStudy judged =
-            Limited(P99, 25, null, [.. Spiking("a", Bound.None), .. Runs("b", 20, _ => [(P99, 40)])], P99);
+        StudyComparison judged =
+            Limited(P99, 25, null, [.. Spiking("a", CensoringKind.None), .. Runs("b", 20, _ => [(P99, 40)])], P99);
         Assert.That(SetEvaluation.Of(judged).PartsShown().AffectedBy("limit"), Is.EqualTo(["a: 2", "b: 20"]));
     }
 
     [Test]
     public void An_unconfirmed_limit_is_told_although_the_answer_is_about_a_primary_metric() => Assert.That(
-        Short(Limited(P99, 25, null, Spiking("base", Bound.None)[..3], P99)),
+        Short(Limited(P99, 25, null, Spiking("base", CensoringKind.None)[..3], P99)),
         Does.Contain($"base may break {P99} ≤ 25 s").And.Contain("It is broken in 2 of 3 runs."));
 
     [Test]
@@ -84,7 +84,7 @@ public sealed class RareBreachTests
     [Test]
     public void No_more_failures_than_another_set_is_met_if_no_seed_has_more()
     {
-        JudgedStudy judged = Limited(Forks, 0, "today",
+        StudyComparison judged = Limited(Forks, 0, "today",
         [
             .. Runs("today", 10, seed => [(Forks, seed == 0 ? 1 : 0)]), .. Runs("fewer", 10, _ => [(Forks, 0)]),
             .. Runs("other", 10, seed => [(Forks, seed == 1 ? 1 : 0)]),
@@ -93,18 +93,18 @@ public sealed class RareBreachTests
             Is.EqualTo(new[] { ("today", true, false), ("fewer", true, false), ("other", false, false) }));
     }
 
-    private static Measurement[] Spiking(string set, Bound bound) => [.. Runs(set, 20, _ => [(P99, 5)])
+    private static Measurement[] Spiking(string set, CensoringKind bound) => [.. Runs(set, 20, _ => [(P99, 5)])
         .Select((run, i) => i < 2 ? run with { Values = [new MetricValue(P99, 40, bound)] } : run)];
 
-    private static JudgedStudy Limited(
+    private static StudyComparison Limited(
         string metric, double max, string? than, Measurement[] runs, params string[] decides) =>
         Judged(decides, runs) with
         {
             Shortlist = Shortlist.Of([new SetLimit(new Limit(MetricCatalogue.Named(metric), null, max), than, [])],
-                [new RunsThere("calm", runs)]),
+                [new VariantRuns("calm", runs)]),
         };
 
-    private static string Short(JudgedStudy judged)
+    private static string Short(StudyComparison judged)
     {
         ScenarioResult result = SetEvaluation.Of(judged);
         using StringWriter text = new();

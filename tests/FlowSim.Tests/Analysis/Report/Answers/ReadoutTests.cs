@@ -62,7 +62,7 @@ public sealed class ReadoutTests
         SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 30), null, []);
         AnswerParts parts = PartsOf(Judged([P50], runs) with
         {
-            Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)]),
+            Shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]),
         });
 
         Assert.That(parts.Answer[0], Does.StartWith("a is best among the sets that qualify"));
@@ -79,7 +79,7 @@ public sealed class ReadoutTests
         SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, most), null, []);
         AnswerParts parts = PartsOf(Judged([P50], runs) with
         {
-            Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)]),
+            Shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]),
         });
 
         Assert.That(parts.Answer[0], Is.EqualTo(expected));
@@ -92,7 +92,7 @@ public sealed class ReadoutTests
     [TestCase(9, "  median finality (slow): 5.00 s, vs 9.00 s with a")]
     public void A_condition_adds_a_line_only_if_it_has_another_leader(double slow, params string[] added)
     {
-        JudgedStudy judged = Judged([P50], Exact("today", (P50, 3)), Exact("a", (P50, 2))) with
+        StudyComparison judged = Judged([P50], Exact("today", (P50, 3)), Exact("a", (P50, 2))) with
         {
             Conditions = [new("slow", Judged([P50], Exact("today", (P50, 5)), Exact("a", (P50, slow))))],
         };
@@ -105,7 +105,7 @@ public sealed class ReadoutTests
     public void A_cost_gets_a_line_and_a_mechanism_stays_in_the_details()
     {
         const string PerBlock = "finality-p50";
-        Statement said = ResultText.Of(SetEvaluation.Of(Judged([P50],
+        ComposedAnswer said = ResultText.Of(SetEvaluation.Of(Judged([P50],
             Exact("today", (P50, 3), (Timeouts, 100), (PerBlock, 1)),
             Exact("a", (P50, 2), (Timeouts, 300), (PerBlock, 2)))));
 
@@ -128,5 +128,5 @@ public sealed class ReadoutTests
 
     private static Measurement[] Exact(string set, params (string, double)[] values) => Runs(set, 20, _ => values);
 
-    private static AnswerParts PartsOf(JudgedStudy judged) => ResultText.Of(SetEvaluation.Of(judged)).Parts;
+    private static AnswerParts PartsOf(StudyComparison judged) => ResultText.Of(SetEvaluation.Of(judged)).Parts;
 }

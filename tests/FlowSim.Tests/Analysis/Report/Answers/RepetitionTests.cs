@@ -93,9 +93,9 @@ public sealed class RepetitionTests
     [Test]
     public void The_closing_decision_keeps_an_alternative_to_the_leader_but_no_other_detail()
     {
-        Claims claims = new() { Verdict = ["a is best.", "b is the next choice."], Evidence = ["a was run twice."] };
+        AnswerContent claims = new() { Verdict = ["a is best.", "b is the next choice."], Evidence = ["a was run twice."] };
 
-        Assert.That(Composer.PartsOf(new Statement { Claims = [.. claims.List()] }).Decision,
+        Assert.That(Composer.PartsOf(new ComposedAnswer { Claims = [.. claims.List()] }).Decision,
             Is.EqualTo(["a is best.", "b is the next choice."]));
     }
 

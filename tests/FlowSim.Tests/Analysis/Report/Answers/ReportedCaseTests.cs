@@ -32,7 +32,7 @@ public sealed class ReportedCaseTests
     [Long]
     public void A_confirmed_candidate_is_compared_with_the_baseline()
     {
-        Statement said = ResultText.Of(Result(Head + """
+        ComposedAnswer said = ResultText.Of(Result(Head + """
                 profile: mainnet-2026
                 nodes: { consensus: 20, collection: 0, execution: 0, verification: 0, access: 0 }
                 epoch: { views: 500, target-view-time: 800ms }

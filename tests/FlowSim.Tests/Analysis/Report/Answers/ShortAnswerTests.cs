@@ -27,12 +27,12 @@ public sealed class ShortAnswerTests
     /// <summary>Asserts that a result's answer has its conclusion, its bound on rare events and each finding.</summary>
     internal static void AssertComplete(ScenarioResult result)
     {
-        Statement statement = ResultText.Of(result);
+        ComposedAnswer statement = ResultText.Of(result);
         string said = Flat(Printed(result));
         foreach (AnswerClaim claim in statement.Claims.Where(claim => claim.Section < Section.Details))
             Assert.That(said, Does.Contain(Flat(claim.Sentence)));
 
-        foreach (Diagnostic finding in statement.Diagnostics) Assert.That(said, Does.Contain($"[{finding.Code}]"));
+        foreach (FindingGroup finding in statement.Diagnostics) Assert.That(said, Does.Contain($"[{finding.Code}]"));
     }
 
     [Test]
@@ -40,7 +40,7 @@ public sealed class ShortAnswerTests
     {
         // The medians differ by 1 s, and the median pair by 2 s.
         double[] before = [5, 5, 5, 5, 6, 6, 6, 8, 8, 8], after = [3, 3, 3, 3, 5, 5, 5, 6, 6, 6];
-        JudgedStudy judged = Judged([P50], Runs("today", 10, seed => [(P50, before[seed])]),
+        StudyComparison judged = Judged([P50], Runs("today", 10, seed => [(P50, before[seed])]),
             Runs("new", 10, seed => [(P50, after[seed])]));
         ScenarioResult result = SetEvaluation.Of(judged);
         SummaryTable[] tables =

@@ -115,7 +115,7 @@ public sealed class SlowerNetworkTests
             .. Set("today", (P50, 3), (Runtime, 0.1)), .. Set("tuned", (P50, 2.6), (Runtime, 0.1)),
             .. Set("slow", (P50, 2.2), (Runtime, 0.7)),
         ];
-        Assert.That(Decision.Of(JudgedStudy.Of(runs, criteria)).Outcome, Is.EqualTo(DecisionOutcome.Unranked));
+        Assert.That(Decision.Of(StudyComparison.Of(runs, criteria)).Outcome, Is.EqualTo(DecisionOutcome.Unranked));
     }
 
     [TestCase(0.0001, "right")]
@@ -129,7 +129,7 @@ public sealed class SlowerNetworkTests
         };
         Measurement[] runs =
             [.. Set("right", (P50, 2.6), (Runtime, 0.156 + longer)), .. Set("wrong", (P50, 3), (Runtime, 0.156))];
-        Assert.That(Decision.Of(JudgedStudy.Of(runs, criteria)).Winners.SingleOrDefault(), Is.EqualTo(winner));
+        Assert.That(Decision.Of(StudyComparison.Of(runs, criteria)).Winners.SingleOrDefault(), Is.EqualTo(winner));
     }
 
     [TestCase(0, "likely better")]
@@ -137,8 +137,8 @@ public sealed class SlowerNetworkTests
     public void A_set_that_stalls_longer_is_not_likely_better(double longWaits, string verdict)
     {
         const string PerBlock = "finality-p50";
-        Measurement[] today = Set("today", (PerBlock, 3), (Standstill.Tells.Name, 0))[..5];
-        Measurement[] other = Set("other", (PerBlock, 2), (Standstill.Tells.Name, longWaits))[..5];
+        Measurement[] today = Set("today", (PerBlock, 3), (StallGuard.Tells.Name, 0))[..5];
+        Measurement[] other = Set("other", (PerBlock, 2), (StallGuard.Tells.Name, longWaits))[..5];
         Contrast change = SetEvaluation.Of(Judged([PerBlock], today, other)).Find(PerBlock, "other")!.VersusBaseline!;
         Assert.That(ContrastText.Word(change), Is.EqualTo(verdict));
     }

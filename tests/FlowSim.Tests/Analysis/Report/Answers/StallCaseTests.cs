@@ -106,7 +106,7 @@ public sealed class StallCaseTests
         RunStall halt = RunStalls.HaltOf(run)!;
         double end = run.Upgrade!.End.TotalSeconds * run.Clock!.Factor;
         Assert.That(halt.Start!.Value.TotalSeconds + halt.Length.Seconds.Value, Is.EqualTo(end).Within(1));
-        Assert.That(halt.Length.Seconds.Bound, Is.EqualTo(Bound.AtLeast));
+        Assert.That(halt.Length.Seconds.Bound, Is.EqualTo(CensoringKind.AtLeast));
         Assert.That(run["sealing-lost"], Is.LessThan(run.Upgrade.End.TotalSeconds));
     }
 
@@ -133,7 +133,7 @@ public sealed class StallCaseTests
     public void A_stage_that_is_not_simulated_has_only_the_downtime_of_finalization()
     {
         Measurement run = Case("upgrade-without-pipeline").Samples[0].Runs[0];
-        Bounded?[] later = [run.Find("execution-lost"), run.Find("sealing-lost")];
+        CensoredValue?[] later = [run.Find("execution-lost"), run.Find("sealing-lost")];
         Assert.That(later, Is.All.EqualTo(run.Find("finality-lost")!.Value));
     }
 
@@ -153,7 +153,7 @@ public sealed class StallCaseTests
         ScenarioResult result = Case("scripted-repair");
         double seconds = RunStalls.HaltOf(result.Samples[0].Runs[0])!.Length.Seconds.Value;
         Assert.That(result.PartsShown().LabelsOfProblem("halt")[0], Does.Contain("repaired"));
-        Assert.That(ResultText.Of(result).Conclusion, Does.Contain($"{Figure.Duration(seconds)}"));
+        Assert.That(ResultText.Of(result).Conclusion, Does.Contain($"{FormattedValue.Duration(seconds)}"));
         Assert.That(PeriodText.Length(result.Divergence!), Is.EqualTo("10 min"));
     }
 

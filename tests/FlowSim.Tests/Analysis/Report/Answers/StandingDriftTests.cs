@@ -87,7 +87,7 @@ public sealed class StandingDriftTests
     [Test]
     public void A_halt_hides_collection_outages() => Assert.That(
         Run($"{Halts}0s.. }} ]; nodes: {{ consensus: 5, collection: 1, execution: 2, verification: 3, access: 1 }}")
-            .Find("collection-outage"), Is.EqualTo(new Bounded(0, Bound.AtLeast)));
+            .Find("collection-outage"), Is.EqualTo(new CensoredValue(0, CensoringKind.AtLeast)));
 
     [Test]
     public void A_second_step_does_not_bring_a_set_within_the_limit() => Assert.That(
@@ -123,11 +123,11 @@ public sealed class StandingDriftTests
     {
         Assert.That(RedefinedMetrics.Has(Off, Line(before), Line(now)), Is.EqualTo(isOverlooked));
 
-        static RunLine Line(string word)
+        static BaselineRun Line(string word)
         {
-            Dictionary<string, Bounded> values = [];
-            if (FigureWord.Parse(word) is { } value) values[Off] = value;
-            return new RunLine(default, "", "", [], [], values, []) { Release = new(0, 8, 0) };
+            Dictionary<string, CensoredValue> values = [];
+            if (MetricToken.Parse(word) is { } value) values[Off] = value;
+            return new BaselineRun(default, "", "", [], [], values, []) { Release = new(0, 8, 0) };
         }
     }
 

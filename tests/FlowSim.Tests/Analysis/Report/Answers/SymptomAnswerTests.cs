@@ -19,7 +19,7 @@ public sealed class SymptomAnswerTests
     public void Problems_has_the_symptom_and_the_Answer_has_the_gravest(string file, string code, string words)
     {
         ScenarioResult result = Case(file);
-        Statement statement = ResultText.Of(result);
+        ComposedAnswer statement = ResultText.Of(result);
         Assert.That(statement.Diagnostics.Single(finding => finding.Code == code).Text, Does.Match(words));
         PageAnswer answer = result.PartsShown();
         if (code.EndsWith("outage", StringComparison.Ordinal))

@@ -86,10 +86,10 @@ public sealed class SymptomPageTests
     {
         Measurement run = Sick("base", 3, Fallback)[0];
         SharedSymptom stall = new(SymptomKind.SealingStall, [new(SymptomKind.SealingStall, run, 240)], 1);
-        BriefOrder order = new(
+        RunbookRequest order = new(
             Inventory.Read(Path.Combine(SchemaTests.Repository(), "docs", "examples", "nodes.csv"), "0.50.0"),
-            Playbook.All[0], SimDuration.FromSeconds(600), null, null, "mainnet-2026", 1);
-        Outcome[] planned = [new(order.Playbook.Rehearsals(order)[0], [run])];
+            StrategyRunbook.All[0], SimDuration.FromSeconds(600), null, null, "mainnet-2026", 1);
+        RunbookResult[] planned = [new(order.Playbook.Rehearsals(order)[0], [run])];
         Assert.That(new BriefVerdict(order, planned).Warning,
             Does.StartWith("Warning").And.Contain("epoch fallback mode (EFM) in 1 of 1 run"));
         Assert.That(SymptomSentences.Under("If", [stall]), Does.Contain("4 min"));
@@ -98,9 +98,9 @@ public sealed class SymptomPageTests
     [Test]
     public void The_chosen_procedure_is_named_with_a_symptom_that_a_rival_lacks()
     {
-        BriefOrder order = new(
+        RunbookRequest order = new(
             Inventory.Read(Path.Combine(SchemaTests.Repository(), "docs", "examples", "nodes.csv"), "0.50.0"),
-            Playbook.All[0], SimDuration.FromSeconds(600), null, null, "mainnet-2026", 1);
+            StrategyRunbook.All[0], SimDuration.FromSeconds(600), null, null, "mainnet-2026", 1);
         IReadOnlyList<VerifierTiming> all = VerifierTiming.Candidates(order);
         ProcedureComparison compared = new(1,
         [
@@ -137,7 +137,7 @@ public sealed class SymptomPageTests
 
     private static PageScenario About(string? subject, params Measurement[][] sets)
     {
-        JudgedStudy judged = Judged([P50], sets);
+        StudyComparison judged = Judged([P50], sets);
         return new PageScenario("s", "?", judged.Study.Sets, new PageCommand("s.yaml", ""), [], null)
         { Subject = subject }.With(SetEvaluation.Of(judged), judged);
     }

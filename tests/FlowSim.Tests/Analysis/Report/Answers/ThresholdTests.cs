@@ -75,9 +75,9 @@ public sealed class ThresholdTests
             (Timeouts, 1000 - 100 * ValueOf(level) + 0.001 * seed * ValueOf(level)),
         ]))];
         SetLimit limit = new(new Limit(MetricCatalogue.Named(Lost), null, 30), null, []);
-        JudgedStudy judged = Judged([P50], runs) with
+        StudyComparison judged = Judged([P50], runs) with
         {
-            Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)]),
+            Shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]),
         };
         ScenarioResult result = SetEvaluation.Of(judged) with
         {

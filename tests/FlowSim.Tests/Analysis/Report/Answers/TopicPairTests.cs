@@ -113,7 +113,7 @@ public sealed class TopicPairTests
     {
         Topic[] pair = [Enum.Parse<Topic>(first), Enum.Parse<Topic>(second)];
         ScenarioResult result = pair.Aggregate(Studies[arms - 1].Value, (one, topic) => Topics[topic].Add(one));
-        Statement statement = ResultText.Of(result);
+        ComposedAnswer statement = ResultText.Of(result);
         foreach ((string format, string text) in Formats(result))
         {
             // The short answer leaves the details of methods to the full summary.
@@ -148,7 +148,7 @@ public sealed class TopicPairTests
     public void Every_topic_calls_an_arm_by_its_label()
     {
         ScenarioResult result = Topics.Values.Aggregate(Studies[1].Value, (one, topic) => topic.Add(one));
-        Statement statement = ResultText.Of(result, isShort: false);
+        ComposedAnswer statement = ResultText.Of(result, isShort: false);
         Assert.That(result.Sets, Has.All.Contain("+all+"));
         Assert.That(statement.Claims.Select(one => one.Sentence).Concat(statement.Failures)
             .Concat(statement.Tables.SelectMany(table => table.Rows.Append(table.Header).SelectMany(row => row))),
@@ -180,7 +180,7 @@ public sealed class TopicPairTests
     {
         using StringWriter brief = new(), details = new();
         new AnswerWriter(brief, null).Write(ResultText.Of(result).Parts);
-        StatementWriter.WriteTerminal(details, ResultText.Of(result), null);
+        ComposedAnswerWriter.WriteTerminal(details, ResultText.Of(result), null);
         JsonElement page = Reported.Unpacked(PageBlock.Of(
             new PageScenario("s", "", [], new PageCommand("s.yaml", ""), [], null).With(result), "").Data);
         JsonElement json = JsonDocument.Parse(ResultJson.Of(new FileResult("s.yaml", "", [result]))).RootElement;
@@ -188,7 +188,7 @@ public sealed class TopicPairTests
         {
             ("short", brief.ToString()),
             ("details", details.ToString()),
-            ("Markdown", StatementWriter.Markdown(ResultText.Of(result)).Replace("\\", "")),
+            ("Markdown", ComposedAnswerWriter.Markdown(ResultText.Of(result)).Replace("\\", "")),
             ("HTML", string.Join(' ', ((string[])["parts", "details"]).Select(page.GetProperty)
                 .SelectMany(Reported.StringsIn))),
             ("JSON", string.Join(' ', json.All("scenarios")[0].All("claims").Select(one => one.Text("sentence")))),

@@ -23,7 +23,7 @@ public sealed class TypedAnswerTests
     public void Results_and_the_details_hold_the_unrounded_estimate()
     {
         ScenarioResult result = Study.Value;
-        Statement statement = ResultText.Of(result with { HasStudyDefaults = false });
+        ComposedAnswer statement = ResultText.Of(result with { HasStudyDefaults = false });
         double nodes = result.Find("diverged-per-upgrade", result.Sets[1])!.Estimate!.Value;
         Assert.That(nodes, Is.Positive);
         Assert.That(Shown(statement.Parts.Results!.Blocks), Is.EqualTo(nodes).Within(1e-9));
@@ -36,7 +36,7 @@ public sealed class TypedAnswerTests
     [Test]
     public void No_claim_or_cell_has_the_internal_name_of_a_set()
     {
-        Statement statement = ResultText.Of(Study.Value, isShort: false);
+        ComposedAnswer statement = ResultText.Of(Study.Value, isShort: false);
         IEnumerable<string> cells = statement.Tables.SelectMany(table => table.Rows).SelectMany(row => row);
         Assert.That(Study.Value.Sets, Has.All.Contain("+all+"));
         Assert.That(statement.Claims.Select(one => one.Sentence).Concat(cells), Has.None.Contain("+all+"));

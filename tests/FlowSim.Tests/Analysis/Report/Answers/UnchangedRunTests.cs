@@ -86,7 +86,7 @@ public sealed class UnchangedRunTests
     {
         Measurement[] runs = [.. DecisionTests.Set("a", ("wait-to-finality-p50", 3))
             .Concat(DecisionTests.Set("b", ("wait-to-finality-p50", 2)))];
-        JudgedThere Case(string variant, string digest) => new(JudgedThere.Calm, DecisionTests.Judged(
+        VariantComparison Case(string variant, string digest) => new(VariantComparison.Calm, DecisionTests.Judged(
             ["wait-to-finality-p50"], [.. runs.Select(run => run with { Digest = digest })]))
         { Instead = variant };
         Assert.That(RobustnessResult.Of([Case("", "1"), Case("x", "1")], ["b"], ["a", "b"]).Robust, Is.Empty);
@@ -197,7 +197,7 @@ public sealed class UnchangedRunTests
     public void Until_decided_adds_no_seeds_for_sets_that_cannot_differ()
     {
         var file = ScenarioFile.Of("s.yaml", Text(Decides, "sets: [ { name: a }, { name: b } ]"));
-        var on = OnRecord.Simulate(file, file.Scenarios[0], new MemoryRuns(), cancel: default);
+        var on = ScenarioRuns.Simulate(file, file.Scenarios[0], new MemoryRuns(), cancel: default);
         Assert.That(on.Judged.NextSeeds(most: 50), Is.Null);
     }
 

@@ -18,7 +18,7 @@ public sealed class WeightedDowntimeTests
     public void The_best_procedure_of_today_is_followed_by_the_best_change_to_flow_go()
     {
         (string Set, double Outage)[] arms = [("slow", 1_800), ("fast", 600), ("changed", 300), ("ideal", 0)];
-        JudgedStudy judged = Judge([.. arms.SelectMany(arm => Arm(arm.Set, 0.05, _ => arm.Outage, _ => arm.Outage))]);
+        StudyComparison judged = Judge([.. arms.SelectMany(arm => Arm(arm.Set, 0.05, _ => arm.Outage, _ => arm.Outage))]);
         DowntimeText text = new(SetEvaluation.WithArms(SetEvaluation.Of(judged), judged,
             [.. arms.Select((arm, i) => new StudyArm(arm.Set, arm.Set, "hcu") { IsInFlowGo = i < 2 })]));
         Assert.That(text.BestChange()!.Text, Does.Contain("is ideal, with 0.5 min")
@@ -45,11 +45,11 @@ public sealed class WeightedDowntimeTests
     public void A_seed_that_lacks_a_condition_has_no_expected_downtime() => Assert.That(
         WeightedDowntime.Sum(new WeightedRun("calm", 0.9, Run("a", 1, 0)), [null])[Metric], Is.Null);
 
-    [TestCase(0.1, Bound.AtLeast)]
-    [TestCase(0, Bound.None)]
-    public void An_outage_that_never_ended_makes_the_sum_a_lower_bound(double chance, Bound bound)
+    [TestCase(0.1, CensoringKind.AtLeast)]
+    [TestCase(0, CensoringKind.None)]
+    public void An_outage_that_never_ended_makes_the_sum_a_lower_bound(double chance, CensoringKind bound)
     {
-        Measurement halted = Run("a", 1, 0) with { Values = [new(Metric, 500, Bound.AtLeast)] };
+        Measurement halted = Run("a", 1, 0) with { Values = [new(Metric, 500, CensoringKind.AtLeast)] };
         Assert.That(WeightedDowntime.Sum(new WeightedRun("calm", 1 - chance, Run("a", 1, 0)),
             [new WeightedRun("bad", chance, halted)]).Find(Metric)!.Value.Bound, Is.EqualTo(bound));
     }
@@ -85,7 +85,7 @@ public sealed class WeightedDowntimeTests
         {
             (double Calm, double Bad)[] drawn = random.GetItems(pool, seeds);
             Measurement[] runs = [.. drawn.Select((one, i) => Sum(0.05, Run("a", i, one.Calm), Run("a", i, one.Bad)))];
-            Estimate mean = SetFigure.Of(SetOfRuns.Group(runs)[0], WindowMetrics.Downtime).Estimate!;
+            Estimate mean = SetEstimate.Of(SetSample.Group(runs)[0], WindowMetrics.Downtime).Estimate!;
             return mean.Low <= truth && truth <= mean.High;
         });
         Assert.That(covered / (double)studies, Is.GreaterThanOrEqualTo(0.93));
@@ -115,13 +115,13 @@ public sealed class WeightedDowntimeTests
     private static ScenarioResult Study(
         double chance, params (string Set, Func<int, double> Calm, Func<int, double> Bad)[] arms)
     {
-        JudgedStudy judged = Judge([.. arms.SelectMany(arm => Arm(arm.Set, chance, arm.Calm, arm.Bad))]);
+        StudyComparison judged = Judge([.. arms.SelectMany(arm => Arm(arm.Set, chance, arm.Calm, arm.Bad))]);
         return SetEvaluation.WithArms(
             SetEvaluation.Of(judged), judged, [.. arms.Select(arm => new StudyArm(arm.Set, arm.Set, "hcu"))]);
     }
 
-    private static JudgedStudy Judge(Measurement[] runs) =>
-        JudgedStudy.Of(runs, Criteria.Usual with { Decides = [Metric] });
+    private static StudyComparison Judge(Measurement[] runs) =>
+        StudyComparison.Of(runs, Criteria.Usual with { Decides = [Metric] });
 
     private static IEnumerable<Measurement> Arm(
         string set, double chance, Func<int, double> calm, Func<int, double> bad) =>

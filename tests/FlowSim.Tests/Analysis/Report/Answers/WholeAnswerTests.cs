@@ -70,7 +70,7 @@ public sealed class WholeAnswerTests
             label is null ? Is.Empty : Is.EqualTo([label]));
     }
 
-    private static IReadOnlyList<Premise> Premises(params string[] keys) =>
+    private static IReadOnlyList<AssumptionRow> Premises(params string[] keys) =>
         Simulate.Yaml(Text(keys)).Scenarios[0].Premises;
 
     private static AnswerParts PartsOf(params string[] keys) =>

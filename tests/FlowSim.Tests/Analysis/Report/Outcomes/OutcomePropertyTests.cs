@@ -51,7 +51,7 @@ public sealed class OutcomePropertyTests
         where stage.HasOwnCause
         let run = stage.Longest.Run.Key
         let story = Explain(tiny, "--set", run.Set, "--seed", Text((int)run.Seed))
-        let length = Figure.Duration(stage.Longest.Length.Seconds).Amount.Text
+        let length = FormattedValue.Duration(stage.Longest.Length.Seconds).Amount.Text
         where !story.Says($"(for|after|another) (at least )?{length}")
             || (stage.IsPlanned && !story.Says("pause|planned"))
         select $"{stage.Stage} for {length}: {story}";
@@ -83,12 +83,12 @@ public sealed class OutcomePropertyTests
         {
             TimelineEvent[] own = [.. course.Events.Where(entry => NodeNames[entry.Node] == fate.Node)];
             bool IsBehindAt(SimTime at) => own.LastOrDefault(entry => entry.At <= at
-                && entry.Kind is LandmarkKind.FellBehind or LandmarkKind.CaughtUp).Kind is LandmarkKind.FellBehind;
+                && entry.Kind is TimelineEventKind.FellBehind or TimelineEventKind.CaughtUp).Kind is TimelineEventKind.FellBehind;
             bool isRight = fate.Ending switch
             {
                 FateEnding.CaughtUp => fate.BackAt <= fate.EndedAt && !IsBehindAt(fate.EndedAt.Value),
                 FateEnding.Idle => !IsBehindAt(course.EndedAt),
-                FateEnding.Behind => !own.Any(entry => entry.Kind is LandmarkKind.CaughtUp && entry.At > fate.BackAt),
+                FateEnding.Behind => !own.Any(entry => entry.Kind is TimelineEventKind.CaughtUp && entry.At > fate.BackAt),
                 _ => true,
             };
             if (!isRight) yield return $"{run.Key}: {fate}";

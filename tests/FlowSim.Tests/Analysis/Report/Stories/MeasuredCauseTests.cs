@@ -58,7 +58,7 @@ public sealed class MeasuredCauseTests
             sets: [ { name: zero, KP: 0, KI: 0, KD: 0 } ]
             """);
         tiny.Run();
-        string error = Figure.Duration(tiny.LastResult!.Samples[0].Runs.Max(run => run["epoch-end-error"]!.Value))
+        string error = FormattedValue.Duration(tiny.LastResult!.Samples[0].Runs.Max(run => run["epoch-end-error"]!.Value))
             .Words.Text;
 
         Assert.That(tiny.LastResult.Answer, Does.Match($"ended (up to )?{error} late"));
@@ -256,7 +256,7 @@ public sealed class MeasuredCauseTests
             """);
         tiny.Run();
         ScopedRuns sample = tiny.LastResult!.Samples[0];
-        Figure longest = new ClientWaits(tiny.LastResult).ReadTail(sample)!.Alone();
+        FormattedValue longest = new ClientWaits(tiny.LastResult).ReadTail(sample)!.Alone();
         string story = Wording.Flat(tiny.AsTyped("explain").Output);
 
         Assert.That(story, Does.Contain($"time to seal reached {longest}")

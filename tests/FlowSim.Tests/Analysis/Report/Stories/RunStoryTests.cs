@@ -117,8 +117,8 @@ public sealed class RunStoryTests
     [Test]
     public void A_long_story_keeps_its_cause_and_counts_what_it_omits()
     {
-        RunStory story = new("Headline.", [.. Enumerable.Range(1, 40).Select(i => new Chapter(
-            SimTime.FromSeconds(i), i == 39 ? ChapterKind.Cause : ChapterKind.Progress, "Event."))], View: null);
+        RunStory story = new("Headline.", [.. Enumerable.Range(1, 40).Select(i => new StoryEvent(
+            SimTime.FromSeconds(i), i == 39 ? StoryEventKind.Cause : StoryEventKind.Progress, "Event."))], View: null);
 
         Assert.That(story.Lines(4).Select(line => line.Trim()),
             Is.EqualTo((string[])["Headline.", "1 s  Event.", "39 s  Event.", "(38 more events omitted)"]));

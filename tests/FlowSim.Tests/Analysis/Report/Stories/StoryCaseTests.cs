@@ -144,7 +144,7 @@ public sealed class StoryCaseTests
     {
         Told told = new("4 1 3 5 1", "upgrade-study: { strategies: hcu, change: { chunks-affected: 5% }, "
             + $"rollout: {{ roles: execution-and-verification, over: 1m }}, {procedure} }}");
-        Chapter pause = told.Story.KeyChapter;
+        StoryEvent pause = told.Story.KeyChapter;
 
         Assert.That(pause.Text, Does.Match($"^Sealing stops, as planned.* while {role} nodes switch images"));
         Assert.That(pause.Marked, Is.Not.Empty.And.All.StartWith(role));
@@ -159,7 +159,7 @@ public sealed class StoryCaseTests
             + "restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 }, returns-with: new-image } }");
         var rows = told.Story.MainEvents.ToLookup(one => one.Series?.Plural);
         DivergenceCase rejoin = told.Run.Divergence!.Cases.Single(one => one.Divergence is not null);
-        Chapter outage = rows["injected faults"].Single();
+        StoryEvent outage = rows["injected faults"].Single();
 
         Assert.That((rows["waves"].Count(), rows["switchovers"].Count(), rows["activations"].Count()),
             Is.EqualTo((4, 1, 1)));
@@ -214,9 +214,9 @@ public sealed class StoryCaseTests
     {
         Told told = new("30 1 7 12 1", "upgrade-study: { strategies: [rolling], change: { chunks-affected: 2% }, "
             + "rollout: { waves: [40%, rest], over: 2m } }", seed: 4);
-        TimelineEvent[] exits = [.. told.Course.Events.Where(one => one.Kind is LandmarkKind.ExecutionFork)
+        TimelineEvent[] exits = [.. told.Course.Events.Where(one => one.Kind is TimelineEventKind.ExecutionFork)
             .DistinctBy(one => one.Node)];
-        Chapter chapter = told.Chapter("each leader exits when it builds a block");
+        StoryEvent chapter = told.Chapter("each leader exits when it builds a block");
 
         Assert.That(chapter.At, Is.EqualTo(exits[0].At));
         Assert.That(chapter.Text, Does.EndWith(FormattableString.Invariant(
@@ -245,8 +245,8 @@ public sealed class StoryCaseTests
     {
         Told told = new("4 2 2 3 2",
             "upgrade-study: { strategies: [hcu], rollout: { waves: [25%, 40%, rest], over: 3m } }");
-        Chapter[] waves = [told.Chapter("Wave 1:"), told.Chapter("Wave 2:"), told.Chapter("Wave 3:")];
-        SimTime Restart(string node) => told.Course.Events.First(one => one is { Kind: LandmarkKind.Runs, Value: 1 }
+        StoryEvent[] waves = [told.Chapter("Wave 1:"), told.Chapter("Wave 2:"), told.Chapter("Wave 3:")];
+        SimTime Restart(string node) => told.Course.Events.First(one => one is { Kind: TimelineEventKind.Runs, Value: 1 }
             && told.Spec.Nodes[one.Node].Name == node).At;
 
         Assert.That(waves.SelectMany(wave => wave.Nodes.Select(Restart).Order()), Is.Ordered.And.Exactly(8).Items);
@@ -289,7 +289,7 @@ public sealed class StoryCaseTests
     {
         Told told = new("4 1 3 4 1", "upgrade-study: { " + Drain
             + ", rollout: { over: 48h }, real-time: around-height, drain: { window: 1m } }");
-        (Chapter stop, Chapter resume) = (told.Chapter("Sealing stops, as planned"), told.Chapter("Sealing resumes"));
+        (StoryEvent stop, StoryEvent resume) = (told.Chapter("Sealing stops, as planned"), told.Chapter("Sealing resumes"));
 
         Assert.That(told.Story.Headline, Does.Contain("Sealing paused for 74 s"));
         Assert.That(told.Real(resume.Text) - told.Real(stop.Text), Is.EqualTo(74).Within(0.5));
@@ -356,6 +356,6 @@ public sealed class StoryCaseTests
 
         public double Real(string text) => Story.Clock!.Real(Chapter(text).At.TotalSeconds);
 
-        public Chapter Chapter(string text) => Story.Chapters.Single(one => one.Text.Contains(text));
+        public StoryEvent Chapter(string text) => Story.Chapters.Single(one => one.Text.Contains(text));
     }
 }

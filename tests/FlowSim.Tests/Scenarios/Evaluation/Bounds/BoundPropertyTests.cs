@@ -34,7 +34,7 @@ public sealed class BoundPropertyTests
         File.WriteAllText(job.Scenario, Job.Text([.. keys, $"expect: {entries}",
             "limits: [ { metric: block-rate, min: 0.1 }, { metric: symptoms, max: 0 } ]"]));
         var file = ScenarioFile.Load(job.Scenario);
-        var runs = OnRecord.Simulate(file, file.Scenarios[0], new MemoryRuns(), CancellationToken.None);
+        var runs = ScenarioRuns.Simulate(file, file.Scenarios[0], new MemoryRuns(), CancellationToken.None);
         Measurement? run = runs.Measured.SingleOrDefault();
         Assert.That((run is null, run?.Halted is not null), Is.EqualTo((kind is "violating", kind is "halted")));
         foreach (MetricDefinition metric in MetricCatalogue.Known) AssertDirectly(metric, planned.Key, run);
@@ -65,7 +65,7 @@ public sealed class BoundPropertyTests
         };
     }
 
-    private static Bounded? ValueOf(Measurement? run, string metric) =>
+    private static CensoredValue? ValueOf(Measurement? run, string metric) =>
         RateMetrics.Has(metric) && run?.Counts?.GetValueOrDefault(metric).Total is 0 ? null : run?.Find(metric);
 
     /// <summary>A cap on <c>off-schedule</c> judges whether that symptom was observed.</summary>
@@ -77,7 +77,7 @@ public sealed class BoundPropertyTests
     private static void AssertDirectly(MetricDefinition metric, RunKey key, Measurement? run)
     {
         SetLimit wide = new(new Limit(metric, -1e9, 2e9), null, []);
-        bool isExact = ValueOf(run, metric.Name) is { Bound: Bound.None };
+        bool isExact = ValueOf(run, metric.Name) is { Bound: CensoringKind.None };
         RunCheck expected = new BoundJudge(IsExpectation: true).Judge(wide, key, run);
         if (isExact && run!.Halted is null) Assert.That(expected.Verdict, Is.EqualTo(BoundVerdict.Met), metric.Name);
         if (isExact) return;
@@ -87,8 +87,8 @@ public sealed class BoundPropertyTests
         RunKey[] copies = [.. from set in (string[])["a", "b"]
                               from seed in Enumerable.Range(1, 5)
                               select key with { Set = set, Seed = (ulong)seed }];
-        RunsThere there = run is null ? new(JudgedThere.Calm, []) { Violations = copies }
-            : new(JudgedThere.Calm, [.. copies.Select(copy => run with { Key = copy })]);
+        VariantRuns there = run is null ? new(VariantComparison.Calm, []) { Violations = copies }
+            : new(VariantComparison.Calm, [.. copies.Select(copy => run with { Key = copy })]);
         foreach (SetLimit limit in (SetLimit[])[wide, wide with { Than = "a" }])
         {
             SetCheck limited = BoundJudge.OfLimits.Judge(limit, "b", there);

@@ -21,7 +21,7 @@ public sealed class PastedFlagsTests
             "script-execution-mode" => ("failover", null),
             "require-beacon-key" => ("false", null),
             "request-targets" => ("1", null),
-            _ => (flag.IsBoolean ? "true" : flag.Field.Shape is Shape<SimDuration> ? "1500ms" : "2", (string?)null),
+            _ => (flag.IsBoolean ? "true" : flag.Field.Shape is YamlShape<SimDuration> ? "1500ms" : "2", (string?)null),
         };
         string key = Enumerable.Reverse(flag.Section)
             .Aggregate($"{flag.Field.Key}: {meant ?? pasted}", (inner, outer) => $"{outer}: {{ {inner} }}");
@@ -164,7 +164,7 @@ public sealed class PastedFlagsTests
     public void A_set_that_is_written_out_again_keeps_its_flags()
     {
         var file = ScenarioFile.Of("s.yaml", TextOf($"{Plain}, sets: [{{ name: a, flags: --chunk-workers 7 }}]"));
-        string again = LoneScenario.TextOf(Beginning.Of(file.Files.Root, Plan.Of(file)[0], "Why?"));
+        string again = LoneScenario.TextOf(ShrinkInput.Of(file.Files.Root, Plan.Of(file)[0], "Why?"));
         Assert.That(Plan.Of(ScenarioFile.Of("s.yaml", again))[0].Spec.Pipeline!.Verification.ChunkWorkers,
             Is.EqualTo(7));
     }

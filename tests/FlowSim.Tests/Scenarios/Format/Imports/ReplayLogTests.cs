@@ -226,7 +226,7 @@ public sealed class ReplayLogTests
         PackedFiles packed = files.Load().Files.Pack();
         Assert.That(packed.Included["r.log"], Has.Length.LessThan(100));
         Assert.That(Read(packed.Included["r.log"]).User, Is.EqualTo(new ChangedChunks(250, 250_000, 879, 1_132)));
-        Assert.That(Ids(ScenarioFile.Of(Closure.Unpack(packed))), Is.EqualTo(Ids(Study("chunks-affected: 0.1%"))));
+        Assert.That(Ids(ScenarioFile.Of(SourceFiles.Unpack(packed))), Is.EqualTo(Ids(Study("chunks-affected: 0.1%"))));
     }
 
     [TestCase("replay-log: r.log", "", "25%")]
@@ -245,9 +245,9 @@ public sealed class ReplayLogTests
     {
         using Written files = new();
         File.Copy(Path.Combine(SchemaTests.Repository(), "docs", "examples", "nodes.csv"), files.PathOf("nodes.csv"));
-        BriefOrder order = new BriefOrder(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Playbook.All[0],
+        RunbookRequest order = new RunbookRequest(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), StrategyRunbook.All[0],
             SimDuration.FromSeconds(60), null, null, "mainnet-2025", 1).Measured(Read(Sample), "r.log");
-        files.With("s.yaml", Rehearsal.FileOf(order, "flowsim brief", "nodes.csv", order.Playbook.Rehearsals(order)));
+        files.With("s.yaml", RunbookScenario.FileOf(order, "flowsim brief", "nodes.csv", order.Playbook.Rehearsals(order)));
         Behaviour rules = Plan.Of(files.Load())[0].Spec.Upgrade!.Images[1].ForEveryBlock;
         Assert.That((rules.SensitivityPerBillion, rules.ChangesSystemChunk), Is.EqualTo((250_000_000, true)));
         Assert.That(order.ShareOfAllChunks, Is.EqualTo(0.625), "one cluster, so half the chunks are system chunks");

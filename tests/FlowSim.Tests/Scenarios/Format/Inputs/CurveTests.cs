@@ -16,9 +16,9 @@ public sealed class CurveTests
         Assert.That(result.Decision, Is.Null);
         Assert.That(result.Claims[0].Sets, Is.Empty);
 
-        Statement statement = ResultText.Of(result);
+        ComposedAnswer statement = ResultText.Of(result);
         Assert.That(result.Claims[0].Sentence, Is.EqualTo(statement.Claims[0].Sentence));
-        Assert.That(StatementWriter.Markdown(statement), Does.Not.Match("better|best").And.Contain("is no gain"));
+        Assert.That(ComposedAnswerWriter.Markdown(statement), Does.Not.Match("better|best").And.Contain("is no gain"));
         Assert.That(statement.Claims[0].Content.Figures.Select(one => one.Value),
             Is.EqualTo(Values("wait-to-finality-p50")));
         Assert.That(statement.Parts.Results!.Blocks[^1].Rows.Select(row => row.Bar!.Value),

@@ -246,7 +246,7 @@ public sealed class EveryInputTests
     {
         try
         {
-            Closure files = new(new InputFile("s.yaml", [], ""));
+            SourceFiles files = new(new InputFile("s.yaml", [], ""));
             return Plan.Of(ScenarioFile.ParseDraft(
                 files, ScenarioMigration.FormatOf(Parsed("format: 2")), scenario.With(Parsed(more)), []))
                 [^1].Asked;

@@ -54,7 +54,7 @@ public sealed class KeyConditionTests
         Assert.That(Outcomes(with), Is.Not.EqualTo(Outcomes(without)), with);
     }
 
-    internal static IReadOnlyList<IdleKey> IdleIn(string text) => In(text, file => file.Scenarios[0].IdleKeys!.Value);
+    internal static IReadOnlyList<IneffectiveKey> IdleIn(string text) => In(text, file => file.Scenarios[0].IdleKeys!.Value);
 
     private static T In<T>(string text, Func<ScenarioFile, T> work)
     {
@@ -62,7 +62,7 @@ public sealed class KeyConditionTests
         return SomeProcedure.With(() => work(files.Load()));
     }
 
-    private static IEnumerable<Field> FieldsIn(Shape shape) =>
+    private static IEnumerable<Field> FieldsIn(YamlShape shape) =>
         shape.Fields.Concat(shape.Inner.SelectMany(FieldsIn)).Distinct();
 
     private static IReadOnlyList<KeyNeed> NeedsOf(Field field) => (field.Condition as RunCondition)?.All ?? [];

@@ -46,14 +46,14 @@ public sealed class SetTableTests
         using Written files = With(Plain);
         ScenarioFile read = files.Load();
         File.Delete(files.PathOf("sets.csv"));
-        var file = ScenarioFile.Of(Closure.Unpack(read.Files.Pack()));
+        var file = ScenarioFile.Of(SourceFiles.Unpack(read.Files.Pack()));
         IReadOnlyList<PlannedRun> plan = Plan.Of(file);
         Assert.That(plan.Select(run => run.Id), Is.EqualTo(Plan.Of(read).Select(run => run.Id)));
 
         LiveScenario live = new(file, file.Scenarios[0], plan);
         Assert.That(live.Draft(new LiveEdits().With(live.Controls[0], "1")).Plan.Select(run => run.Set.Name),
             Is.EqualTo(["current", "option-a", "candidate"]));
-        string alone = LoneScenario.TextOf(Beginning.Of(file.Files.Root, plan[1], "Why?"));
+        string alone = LoneScenario.TextOf(ShrinkInput.Of(file.Files.Root, plan[1], "Why?"));
         Assert.That(Plan.Of(ScenarioFile.Of("a.yaml", alone))[0].Id, Is.EqualTo(plan[1].Id));
     }
 

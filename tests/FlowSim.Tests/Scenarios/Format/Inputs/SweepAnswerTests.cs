@@ -16,7 +16,7 @@ public sealed class SweepAnswerTests
     [TestCase($"{Asked}, seeds: 1..8, sweep: {{ target-view-time: [900ms, 800ms, 700ms] }}")]
     public void Each_latency_is_told_once_and_as_its_block_prints_it(string keys)
     {
-        Statement said = ResultText.Of(Simulate.Yaml(Text(keys)).Scenarios[0]);
+        ComposedAnswer said = ResultText.Of(Simulate.Yaml(Text(keys)).Scenarios[0]);
         AnswerParts parts = said.Parts;
         string[] printed =
             [.. Latencies(said.Appendix.Blocks.SelectMany(block => block.Rows, (_, row) => row.Value))];

@@ -77,6 +77,6 @@ public sealed class FaultDeclarationTests
     {
         public override bool MayLose => false;
 
-        public override Copies Strike(in Exposed message, Copies copies) => copies;
+        public override Copies Strike(in LinkFaultInput message, Copies copies) => copies;
     }
 }

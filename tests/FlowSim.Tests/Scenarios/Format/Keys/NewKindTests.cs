@@ -16,7 +16,7 @@ public sealed class NewKindTests
             "The machine stands still, and its clock is behind by so much."),
         behind => (during, nodes) => new Hang(during, nodes, behind));
 
-    private static readonly Kind<WrittenLiar> OfSilence = LiarFormat.These(
+    private static readonly Kind<WrittenByzantine> OfSilence = ByzantineFormat.These(
         "silent-leader", "These never publish a proposal.", _ => (nodes, _) => new SilentLeader(nodes));
 
     [Test]
@@ -31,13 +31,13 @@ public sealed class NewKindTests
     {
         RunSpec spec = Planned("{ hang: 2s, of: { nodes: [consensus-007] }, during: 20s..30s }", OfHang);
         Assert.That(TimesOf<Notice.Incorporated>(spec, 6), Has.None.InRange(20.1, 29.9).And.Some.InRange(30.0, 31.0));
-        Assert.That(new Cast(spec).IsPunctual(new NodeId(6)), Is.False);
+        Assert.That(new CheckedNodes(spec).IsPunctual(new NodeId(6)), Is.False);
     }
 
     [Test]
     public void A_liar()
     {
-        WrittenLiar liar = Read(LiarFormat.ShapeOf([.. LiarFormat.Kinds, OfSilence]),
+        WrittenByzantine liar = Read(ByzantineFormat.ShapeOf([.. ByzantineFormat.Kinds, OfSilence]),
             "{ silent-leader: { nodes: [consensus-007] } }");
         RunSpec spec = Planned(set => set with { Liars = [liar] });
         Assert.That(TimesOf<Notice.Published>(spec, 6), Is.Empty);
@@ -66,7 +66,7 @@ public sealed class NewKindTests
         RunSpec spec = Plan.Of(Written.Load(Written.Stormy))[0].Spec;
         Type[] met = [.. spec.LinkFaults.Select(fault => fault.GetType()), .. spec.Liars.Select(liar => liar.GetType()),
             .. spec.NodeFaults.Select(fault => fault.GetType())];
-        Assert.That(met.Distinct(), Is.EquivalentTo(((Type[])[typeof(LinkFault), typeof(NodeFault), typeof(Liar)])
+        Assert.That(met.Distinct(), Is.EquivalentTo(((Type[])[typeof(LinkFault), typeof(NodeFault), typeof(ByzantineBehaviour)])
             .SelectMany(Variants.CasesOf)));
     }
 
@@ -92,7 +92,7 @@ public sealed class NewKindTests
         return run.Spec;
     }
 
-    private static T Read<T>(Shape<T> shape, string text) =>
+    private static T Read<T>(YamlShape<T> shape, string text) =>
         shape.Read(YamlText.Parse(new InputFile("new.yaml", Encoding.UTF8.GetBytes(text), text)));
 
     private static List<double> TimesOf<T>(RunSpec spec, int node)
@@ -115,7 +115,7 @@ public sealed class NewKindTests
     {
         public override bool MayLose => false;
 
-        public override Copies Strike(in Exposed message, Copies copies) =>
+        public override Copies Strike(in LinkFaultInput message, Copies copies) =>
             copies with { First = SimTime.Max(copies.First, During.Until) };
     }
 
@@ -128,13 +128,13 @@ public sealed class NewKindTests
         };
     }
 
-    private sealed record SilentLeader(NodeSet Nodes) : Liar(Nodes)
+    private sealed record SilentLeader(NodeSet Nodes) : ByzantineBehaviour(Nodes)
     {
         public override bool WithholdsBlocks => false;
 
-        internal override ICore Around(ICore honest, int node, LiarFactory factory) => new Core(honest);
+        internal override ICore Around(ICore honest, int node, ByzantineFactory factory) => new Core(honest);
 
-        private sealed class Core(ICore honest) : LyingCore(honest)
+        private sealed class Core(ICore honest) : ByzantineCore(honest)
         {
             protected override void Edit(SimTime now, in Input input, in Effect effect, Effects into)
             {
@@ -143,7 +143,7 @@ public sealed class NewKindTests
         }
     }
 
-    private sealed class BlocksHaveHeights(Cast cast) : Oracle("Every block above the root has a height.", cast)
+    private sealed class BlocksHaveHeights(CheckedNodes cast) : Oracle("Every block above the root has a height.", cast)
     {
         public override IReadOnlyList<Type> Hears { get; } = [typeof(Notice.Incorporated)];
 

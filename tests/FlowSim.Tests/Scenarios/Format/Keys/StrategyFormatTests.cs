@@ -33,12 +33,12 @@ public sealed class StrategyFormatTests
         Assert.That(Of("name: protocol-version", Version), Is.EqualTo(new ProtocolVersionUpgrade()));
         Assert.That(Of("name: hcu"), Is.EqualTo(new HeightCoordinatedUpgrade()));
         Assert.That(Of("name: hcu, knowledge: memory-only, verifiers: like-execution"), Is.EqualTo(
-            new HeightCoordinatedUpgrade(BeaconKnowledge.MemoryOnly, new RoleStops(Verification: default(Stretch)))));
+            new HeightCoordinatedUpgrade(BeaconKnowledge.MemoryOnly, new RoleStops(Verification: default(StopRange)))));
         Assert.That(Of("name: hcu, also-stop: { verification: 0 }"),
             Is.EqualTo(Of("name: hcu, verifiers: like-execution")));
         Assert.That(Of("name: hcu, also-stop: { consensus: 0..90, access: 7 }, verifiers: none"), Is.EqualTo(
             new HeightCoordinatedUpgrade(
-                Others: new RoleStops(Consensus: new Stretch(0, 90), Access: new Stretch(7, 7)))));
+                Others: new RoleStops(Consensus: new StopRange(0, 90), Access: new StopRange(7, 7)))));
         Assert.That(Of("name: hcu, knowledge: protocol-state, verifiers: flag, stop-height: 7"), Is.EqualTo(
             new HeightCoordinatedUpgrade(BeaconKnowledge.ProtocolState, VerifierFlag: new Height(7))));
         Assert.That(Plan.Of(Written.Load(UpgradeFormatTests.Good))[0].Spec.Upgrade!.Strategy,

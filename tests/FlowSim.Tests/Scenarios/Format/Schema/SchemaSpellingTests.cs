@@ -50,13 +50,13 @@ public sealed class SchemaSpellingTests
         Assert.That(string.Join('\n', refused), Is.Empty);
     }
 
-    private static bool Reads(Shape section, string text) => !section
+    private static bool Reads(YamlShape section, string text) => !section
         .Mistakes(YamlText.Parse(InputFile.Of("f", Encoding.UTF8.GetBytes(text))), isComplete: true).Any();
 
     /// <summary>Keys that differ only in their limits have the same spellings.</summary>
     private static string Kind(Field key) => $"{key.Shape.Expected} {key.UnsetWord} {key.MayBeEmpty}";
 
-    private static IEnumerable<Field> Fields(Shape shape, HashSet<Shape> seen) => !seen.Add(shape) ? []
+    private static IEnumerable<Field> Fields(YamlShape shape, HashSet<YamlShape> seen) => !seen.Add(shape) ? []
         : [.. shape.Fields, .. shape.Inner.SelectMany(one => Fields(one, seen))];
 
     private sealed class Renamed(string name, Field key) : Field(name, key.Shape, "", isRequired: false);

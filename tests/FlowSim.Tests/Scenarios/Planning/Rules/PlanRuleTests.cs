@@ -117,7 +117,7 @@ public sealed class PlanRuleTests
         ["LiveChangeRules.ThrottleInImage"] = (World("upgrade: { images: [ { name: old, version: 0.41.0, switches: "
             + "{ collection-builder-rate-limiter-min-sealing-lag: 9 } } ] }"), "write 'set-config'"),
         ["FaultRules.Late"] = (Fault("loss: 1%", "400s..500s"), "the loss in line 5 begins at 6m40s"),
-        ["UsualWarmup.EarlyEvents"] = (Fault("loss: 1%", "5s..9s", "warmup-views: 50"), "excluded from means"),
+        ["DefaultWarmup.EarlyEvents"] = (Fault("loss: 1%", "5s..9s", "warmup-views: 50"), "excluded from means"),
         ["ProtocolRules.ShortPhases"] = (AtHeight("dkg-phase-views: 15", "dkg-phase-views: 5"), "below 12s"),
         ["ProtocolRules.Restarts"] = (AtHeight("from: 200s", "from: 140s"), "restart during the DKG"),
         ["MemberRules.Ejections"] = (Spork("20s", "{ at: 9s, eject: { role: access } }, { at: 9s, eject: { role: "

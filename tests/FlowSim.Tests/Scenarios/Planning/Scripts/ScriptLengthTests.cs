@@ -79,9 +79,9 @@ public sealed class ScriptLengthTests
         Assert.That(cut.Decision!.Unfinished, Is.EqualTo(["late"]));
         Assert.That(cut.Decision.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
         Assert.That(cut.Decision.Ranking.SelectMany(set => set.Beats), Is.Empty);
-        Assert.That(cut.Decision.Open.Single().Verdict, Is.EqualTo(Claim.Incomplete));
+        Assert.That(cut.Decision.Open.Single().Verdict, Is.EqualTo(VerdictKind.Incomplete));
         Assert.That(NeededDuration.Seconds(cut), Is.EqualTo(UntimedRuns(Orders)[0].End.TotalSeconds));
-        Assert.That(Regex.Matches(StatementWriter.Markdown(ResultText.Of(cut)), @"time: \d+m")
+        Assert.That(Regex.Matches(ComposedAnswerWriter.Markdown(ResultText.Of(cut)), @"time: \d+m")
             .DistinctBy(match => match.Value), Has.One.Items);
 
         ScenarioResult whole = Simulate.Yaml(Untimed([.. Orders, "seeds: 1..2"])).Scenarios[0];

@@ -78,7 +78,7 @@ public sealed class FlowGoDefaultTests
         double[] seconds =
         [
             .. Enumerable.Range(1, 1_000).SelectMany(seed =>
-                new RolloutPlan(rollout, spec.Upgrade, spec.Nodes, new Luck((ulong)seed)).Wave(0))
+                new RolloutPlan(rollout, spec.Upgrade, spec.Nodes, new KeyedRandom((ulong)seed)).Wave(0))
                 .Select(step => step.After.TotalSeconds),
         ];
         // The product of two uniform draws has a mean of 1/4, and a standard error of 0.004 here.

@@ -21,15 +21,15 @@ public sealed class LivenessStudyTests
         (Measurement few, Measurement many) = (result.Samples[0].Runs[0], result.Samples[1].Runs[0]);
         Assert.That(result.TimeCompression!.Factor, Is.GreaterThan(100));
         Assert.That((few["late-consensus-weight"], many["late-consensus-weight"]), Is.EqualTo((1 / 7d, 3 / 7d)));
-        Assert.That(few.Find("finalization-stall"), Is.EqualTo(new Bounded(0, Bound.AtLeast)));
-        Assert.That(many.Find("finalization-stall")!.Value.Bound, Is.EqualTo(Bound.None));
-        SetOfRuns hidden = new("few", [few]);
+        Assert.That(few.Find("finalization-stall"), Is.EqualTo(new CensoredValue(0, CensoringKind.AtLeast)));
+        Assert.That(many.Find("finalization-stall")!.Value.Bound, Is.EqualTo(CensoringKind.None));
+        SetSample hidden = new("few", [few]);
         Assert.That(hidden.AtWorst("finalization-stall").Single(),
             Is.GreaterThan(86_400).And.EqualTo(hidden.Ceiling(WindowMetrics.FinalizationStall)));
         Assert.That(many["finalization-stall"], Is.InRange(86_400 - 300, 86_400 + 300));
         Assert.That(new[] { few, many }.Select(run => (run["halted"], run["next-epoch-missed"])),
             Has.All.EqualTo((0d, 0d)));
-        Statement statement = ResultText.Of(result);
+        ComposedAnswer statement = ResultText.Of(result);
         Assert.That(statement.Answer, Does.Match("43%.*: finalization stalled for 24 h, because consensus lost its"));
         Assert.That(statement.Answer, Does.Not.Match("(?i)nothing stalled"));
         Assert.That(statement.ListSentences(Section.Assumptions), Has.One.Contains("'time-compression: 1' under")
@@ -47,7 +47,7 @@ public sealed class LivenessStudyTests
             "nodes: { consensus: 20, collection: 1, execution: 2, verification: 3, access: 1 }", "seeds: [2]",
             LightLoad, "sweep: { late: [25%, 40%] }")).Scenarios.Single();
         Assert.That(result.Samples.Select(one => one.Runs[0].Find("finalization-stall")!.Value.Bound),
-            Has.All.EqualTo(Bound.AtLeast));
+            Has.All.EqualTo(CensoringKind.AtLeast));
         Assert.That(ResultText.Of(result).ListSentences(Section.Assumptions),
             Has.One.Contains($"--set {Quote.Argument(result.Samples[0].Runs[0].Key.Set)} --seed 2"));
     }
@@ -55,7 +55,7 @@ public sealed class LivenessStudyTests
     [Test, Long]
     public void A_sweep_of_the_phase_has_a_column_for_each()
     {
-        Statement statement = ResultText.Of(Result(
+        ComposedAnswer statement = ResultText.Of(Result(
             $"strategies: [rolling], {Compatible}, rollout: {{ roles: [consensus], waves: 1, wait-for: caught-up }}",
             "sweep: { phase: [staking, dkg] }"));
         Assert.That(statement.Answer, Does.StartWith("Epoch fallback mode began with phase=dkg")
@@ -79,7 +79,7 @@ public sealed class LivenessStudyTests
         Measurement run = new(default, [new("halted", 1), new("next-epoch-missed", 0), new("finalization-stall", 0)],
             new DurationHistogram(), new ViewSeries(1, []));
         Assert.That(CensoredValues.ValuesOf(run).Select(value => value.Bound),
-            Is.EqualTo([Bound.None, Bound.None, Bound.AtLeast]));
+            Is.EqualTo([CensoringKind.None, CensoringKind.None, CensoringKind.AtLeast]));
     }
 
     /// <summary>A restart in the DKG costs a node its key, and four of seven keys are needed.</summary>

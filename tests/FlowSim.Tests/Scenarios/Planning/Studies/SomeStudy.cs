@@ -49,7 +49,7 @@ internal static class SomeStudy
     /// <summary>The warnings and notes on a plan, except that flow-go lacks a strategy.</summary>
     public static string[] Warnings(IEnumerable<PlannedRun> runs) =>
     [
-        .. IdleKeyText.Sentences(runs.First().Scenario.IdleKeys!.Value),
+        .. IneffectiveKeyText.Sentences(runs.First().Scenario.IdleKeys!.Value),
         .. PlanNotes.Of(runs).Where(note => !note.Contains("implemented in flow-go")),
     ];
 
@@ -62,7 +62,7 @@ internal static class SomeStudy
     {
         foreach (Rollout rollout in spec.Upgrade!.Rollouts)
         {
-            RolloutPlan plan = new(rollout, spec.Upgrade, spec.Nodes, new Luck(spec.Seed));
+            RolloutPlan plan = new(rollout, spec.Upgrade, spec.Nodes, new KeyedRandom(spec.Seed));
             SimTime begin = rollout.From;
             for (int wave = 0; wave < plan.Waves; wave++)
             {

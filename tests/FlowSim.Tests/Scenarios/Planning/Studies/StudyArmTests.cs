@@ -112,7 +112,7 @@ public sealed class StudyArmTests
             select screen!.IsDueUnder(spec.Seed);
 
         static int[] Affected(RunSpec spec) => [.. Enumerable.Range(1, 10_000).Where(height => spec.Upgrade!.Images[1]
-            .ForEveryBlock.Differs(new Luck(spec.Seed).For("chunks"), Chunk.ContentAt(new Height((ulong)height), 0)))];
+            .ForEveryBlock.Differs(new KeyedRandom(spec.Seed).For("chunks"), Chunk.ContentAt(new Height((ulong)height), 0)))];
     }
 
     [Test]

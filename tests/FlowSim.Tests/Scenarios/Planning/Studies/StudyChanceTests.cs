@@ -101,7 +101,7 @@ public sealed class StudyChanceTests
             Is.Not.Empty.And.All.EqualTo("calm"));
 
         ScenarioFile file = ScenarioFile.Load(tiny.Scenario);
-        OnRecord on = OnRecord.LoadWithVariants(file.Scenarios[0], file.Scenarios.Skip(1), Plan.Of(file),
+        ScenarioRuns on = ScenarioRuns.LoadWithVariants(file.Scenarios[0], file.Scenarios.Skip(1), Plan.Of(file),
             RecordStore.In(tiny.Results, _ => { }).Find, [], null);
         Assert.That(on.In(["a=c"]).Single().Measured[^1][Metric], Is.EqualTo(Estimate(tiny, "usual")).Within(4));
     }

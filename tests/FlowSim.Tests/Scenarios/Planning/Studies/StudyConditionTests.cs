@@ -53,7 +53,7 @@ public sealed class StudyConditionTests
                 "study-emergency-sealing-on 0"]));
         foreach (PlannedRun run in Plan.Of(file))
         {
-            string alone = LoneScenario.TextOf(Beginning.Of(file.Files.Root, run, "Why?"));
+            string alone = LoneScenario.TextOf(ShrinkInput.Of(file.Files.Root, run, "Why?"));
             Assert.That(Plan.Of(Written.Load(alone)).Single().Id, Is.EqualTo(run.Id), alone);
         }
     }
@@ -68,7 +68,7 @@ public sealed class StudyConditionTests
         Assert.That(file.Scenarios, Has.Count.GreaterThan(40));
         foreach (PlannedRun run in Plan.Of(file))
         {
-            string alone = LoneScenario.TextOf(Beginning.Of(file.Files.Root, run, "Why?"));
+            string alone = LoneScenario.TextOf(ShrinkInput.Of(file.Files.Root, run, "Why?"));
             Assert.That(Plan.Of(Written.Load(alone)).Single().Id, Is.EqualTo(run.Id), run.Name);
         }
     }

@@ -18,7 +18,7 @@ public sealed class StudyDefaultTests
     [TestCase("strategies: rolling, operators: { downtime: { uniform: [4s, 8s] } }", null, "a median of 6 s", Service)]
     public void The_answer_assumes_those_that_bear_on_it(string study, string? swap, string? down, string? ledger) =>
         Assert.That(Habits(study), Is.EqualTo(
-            string.Join(' ', OperatorPremises.Habits("upgrade-study", swap, down, ledger).Select(one => one.Text))));
+            string.Join(' ', OperatorAssumptions.Habits("upgrade-study", swap, down, ledger).Select(one => one.Text))));
 
     [Test]
     public void It_gives_the_values_of_all_sets() => Assert.That(

@@ -10,7 +10,7 @@ public sealed class StudyPlanTests
 
     [TestCase(2, 2, false), TestCase(150, 2, true), TestCase(150, 64, false)]
     public void Only_workers_with_minutes_of_work_profile_their_code(int seeds, int workers, bool isLong) =>
-        Assert.That(Execution.IsLong(SomeStudy.Runs(
+        Assert.That(ParallelRunner.IsLong(SomeStudy.Runs(
             "strategies: hcu, rollout: { over: 2d }, restores: { every: 30d, backup-age: 1d }",
             FormattableString.Invariant($"seeds: 1..{seeds}")), workers), Is.EqualTo(isLong));
 

@@ -91,7 +91,7 @@ public sealed class StudyRolloutTests
         Assert.That(everLate, Has.Count.EqualTo(nodes.Length));
 
         int[] Late(long share, ulong seed) => LateSelection.Of(
-            new WrittenLate(default, share, RolesFormat.All, null!), nodes, new Luck(seed)).Members.ToArray();
+            new WrittenLate(default, share, RolesFormat.All, null!), nodes, new KeyedRandom(seed)).Members.ToArray();
     }
 
     [TestCase("share: 10%, by: 1m", "rounds down to 0, so nobody is late")]

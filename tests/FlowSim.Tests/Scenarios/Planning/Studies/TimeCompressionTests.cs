@@ -136,7 +136,7 @@ public sealed class TimeCompressionTests
         Assert.That(operators.SwapDelay.Value(0), Is.EqualTo(20e9));
         Assert.That(run.Spec.Protocol!.DkgPhaseViews, Is.EqualTo(40));
         Assert.That(Runs($"{Days}, time-compression: 1")[0].Spec.Protocol!.DkgPhaseViews, Is.EqualTo(3_000));
-        Assert.That(run.Scenario.Compression!.Withheld, Is.EqualTo([TimedFigure.Stalls]));
+        Assert.That(run.Scenario.Compression!.Withheld, Is.EqualTo([TimedEstimate.Stalls]));
         Assert.That(Runs(Days)[0].Scenario.Compression!.Withheld, Is.Empty);
     }
 

@@ -31,12 +31,12 @@ public sealed class UnfinishedObservationTests
             .Where(metric => isNamed || metric is not "diverged-per-exposed-start"))
         {
             IntervalEstimate estimate = result.Find(metric, result.Sets[0])!.Estimate!;
-            Assert.That((estimate.Value, estimate.Censoring), Is.EqualTo((0, Bound.AtLeast)), metric);
+            Assert.That((estimate.Value, estimate.Censoring), Is.EqualTo((0, CensoringKind.AtLeast)), metric);
         }
 
         Assert.That(result.Divergence!.Arms[0].Of(Role.Execution)!.Nodes.Censored, Is.EqualTo(1));
         Assert.That(result.Find("diverged-verification-share", result.Sets[0])!.Estimate!.Censoring,
-            Is.EqualTo(Bound.None));
+            Is.EqualTo(CensoringKind.None));
         Assert.That(result.Claims.Select(claim => claim.Sentence),
             Has.None.Contains("No node diverged").And.None.Contains("No start was exposed"));
     }
@@ -53,7 +53,7 @@ public sealed class UnfinishedObservationTests
         Assert.That(Finding(result), Is.Null);
         Assert.That(OfNodes.Select(metric => result.Find(metric, result.Sets[0])!.Estimate!)
             .Select(one => (one.Value, one.Censoring)),
-            Is.EqualTo(((double[])[0.25, 1, 1, 1, 1]).Select(value => (value, Bound.None))));
+            Is.EqualTo(((double[])[0.25, 1, 1, 1, 1]).Select(value => (value, CensoringKind.None))));
         WindowedCase back = result.Divergence!.Arms[0].Cases.Single(one => one.DivergedInWindow);
         Assert.That(back.Case.BeganAt, Is.GreaterThan(result.Divergence.Window.Until));
     }
@@ -84,7 +84,7 @@ public sealed class UnfinishedObservationTests
         ScenarioResult result = Result(study, fault);
         Assert.That(Finding(result)!.Message, Does.Not.Contain("diverge"));
         Assert.That(result.Estimates.Where(one => one.Metric is Share).Select(one => one.Estimate!.Censoring),
-            Is.EqualTo([Bound.None]));
+            Is.EqualTo([CensoringKind.None]));
     }
 
     [Test]

@@ -19,9 +19,9 @@ public sealed class BriefOfDaysTests
             .Select((role, i) => FormattableString.Invariant($"o{i},{role},100,us-east-1,b{i},{others}")),
     ]);
 
-    private static BriefOrder OrderOf(Written files, string strategy) => new(
+    private static RunbookRequest OrderOf(Written files, string strategy) => new(
         Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"),
-        Playbook.All.Single(one => one.Name.Equals(strategy, StringComparison.Ordinal)), Days, null, null,
+        StrategyRunbook.All.Single(one => one.Name.Equals(strategy, StringComparison.Ordinal)), Days, null, null,
         "mainnet-2025", 1);
 
     private const string SixNew = " 100@0.50.0 100@0.50.0 100@0.50.0 100@0.50.0 100@0.50.0 100@0.50.0";
@@ -38,7 +38,7 @@ public sealed class BriefOfDaysTests
     public void Quorums_go_by_weight_and_newer_nodes_are_ready(string consensus, string verdict)
     {
         using Written files = new Written().With("nodes.csv", ListOf(consensus, "0.50.0"));
-        BriefOrder order = OrderOf(files, "protocol-version");
+        RunbookRequest order = OrderOf(files, "protocol-version");
         Assert.That(new LateNodes(order, order.Clusters).Verdict, Is.EqualTo(verdict));
     }
 
@@ -51,13 +51,13 @@ public sealed class BriefOfDaysTests
     {
         using Written files = new Written().With("nodes.csv",
             ListOf("100@0.49.0 100@0.49.0 100@0.49.0 100@0.49.0 100@0.49.0 100@0.49.0 100@0.49.0", "0.49.0"));
-        BriefOrder order = OrderOf(files, strategy);
+        RunbookRequest order = OrderOf(files, strategy);
         Measurement run = new(new RunKey("s", "a", 1), [new MetricValue(DivergenceMetrics.FinalityLost.Name, 1.21e6)],
             new DurationHistogram(), new ViewSeries(1, []));
-        Outcome planned = new(new Rehearsal("as-planned", "") { Length = SimDuration.Zero }, [run]);
+        RunbookResult planned = new(new RunbookScenario("as-planned", "") { Length = SimDuration.Zero }, [run]);
         Preparations checks = new(order, order.Clusters);
         Assert.That(new LongAnswer(order, planned, checks).Text, Does.StartWith(answer));
-        Outcome stuck = planned with { Runs = [run with { UnsealedSince = SimTime.Zero }] };
+        RunbookResult stuck = planned with { Runs = [run with { UnsealedSince = SimTime.Zero }] };
         if (strategy is "spork")
             Assert.That(new LongAnswer(order, stuck, checks).Text, Does.StartWith(FirstAnswer.Unplanned));
         else
@@ -70,7 +70,7 @@ public sealed class BriefOfDaysTests
     public void Only_nodes_that_still_restart_can_stop_blocks(string consensus, double chance)
     {
         using Written files = new Written().With("nodes.csv", ListOf(consensus, "0.49.0"));
-        BriefOrder order = OrderOf(files, "rolling");
+        RunbookRequest order = OrderOf(files, "rolling");
         Assert.That(new Preparations(order, order.Clusters).Unfinal, Is.EqualTo(chance).Within(1e-9));
     }
 
@@ -113,7 +113,7 @@ public sealed class BriefOfDaysTests
             DkgPhaseViews = 10_000,
         };
         using Written files = new Written().With("nodes.csv", ListOf("100@0.49.0" + SixNew, "0.49.0"));
-        BriefOrder order = OrderOf(files, "rolling") with { At = read.AddHours(1) };
+        RunbookRequest order = OrderOf(files, "rolling") with { At = read.AddHours(1) };
         order = order with { Epoch = EpochAhead.At(order.At!.Value, saved, order.Lengths) };
         Assert.That(order.Epoch!.Until(read.AddDays(14), order.Lengths).Select(epoch =>
             (epoch.Ends - epoch.KeysFrom, epoch.KeysUntil - epoch.KeysFrom)), Is.EqualTo(Enumerable.Repeat(

@@ -22,7 +22,7 @@ public sealed class BriefPlanTests
         for (int round = 0; round < Sizes.Of(40, full: 160); round++)
         {
             Node[] fleet = RandomFleet(random);
-            BriefOrder order = OrderOf(files, fleet, Playbook.All[round % Playbook.All.Count].Name);
+            RunbookRequest order = OrderOf(files, fleet, StrategyRunbook.All[round % StrategyRunbook.All.Count].Name);
             FleetSchedule plan;
             try
             {
@@ -63,7 +63,7 @@ public sealed class BriefPlanTests
     public void An_early_verifier_is_named_although_it_does_not_revert(string strategy, int checks)
     {
         using Written files = new();
-        BriefOrder order = OrderOf(files, FleetOf("0.49.0", "verificationB=0.50.0"), strategy);
+        RunbookRequest order = OrderOf(files, FleetOf("0.49.0", "verificationB=0.50.0"), strategy);
         Assert.That(order.Plan.Nodes(StepKind.Revert), Is.Empty);
         Assert.That(VersionChecks.Of(order, order.Plan).Select(check => check.Text),
             Has.Exactly(checks).StartsWith("verificationB"));
@@ -73,7 +73,7 @@ public sealed class BriefPlanTests
     public void A_runbook_asks_for_backups_and_an_alarm_before_a_recovery_needs_them(string strategy)
     {
         using Written files = new();
-        BriefOrder order = OrderOf(files, FleetOf("0.49.0", ""), strategy);
+        RunbookRequest order = OrderOf(files, FleetOf("0.49.0", ""), strategy);
         Assert.That(new BriefSheet(order, []).Make().Step("Back up").Who, Does.Contain("execution and verification"));
         Assert.That(new BriefSheet(order, []).Make().Step("Watch sealing").Otherwise, Does.Contain("2 min"));
     }
@@ -91,7 +91,7 @@ public sealed class BriefPlanTests
     public void A_halt_of_outdated_nodes_is_not_said_to_end_by_itself()
     {
         using Written files = new();
-        BriefOrder order = OrderOf(files, FleetOf("0.49.0", ""), "protocol-version");
+        RunbookRequest order = OrderOf(files, FleetOf("0.49.0", ""), "protocol-version");
         Measurement resumed = new(new RunKey("s", "a", 1),
             [new MetricValue(RecoveryMetrics.Outages.Name, 0), new MetricValue(RecoveryMetrics.RepairedNodes.Name, 0)],
             new DurationHistogram(), new ViewSeries(1, []));
@@ -115,7 +115,7 @@ public sealed class BriefPlanTests
     public void Only_the_nodes_in_the_table_restart(string strategy, string usual, string others, string expected)
     {
         using Written files = new();
-        BriefOrder order = OrderOf(files, FleetOf(usual, others), strategy, minutes: 2);
+        RunbookRequest order = OrderOf(files, FleetOf(usual, others), strategy, minutes: 2);
         RunSpec spec = Resolve(files, order)[0].Spec;
         Starts starts = new();
         Simulation.Run(spec, [starts]);
@@ -131,7 +131,7 @@ public sealed class BriefPlanTests
     public void A_script_waits_for_the_same_block_in_the_runbook_and_the_scenario(string name, int block, int offset)
     {
         using Written files = new();
-        BriefOrder order = OrderOf(files, FleetOf("0.49.0", ""), "hcu") with { Height = 1500 };
+        RunbookRequest order = OrderOf(files, FleetOf("0.49.0", ""), "hcu") with { Height = 1500 };
         order = order with
         {
             Timing = VerifierTiming.Candidates(order).Single(one => one.Name == name),
@@ -182,7 +182,7 @@ public sealed class BriefPlanTests
     public void Flavours_of_the_target_are_upgraded()
     {
         using Written files = new();
-        BriefOrder order = OrderOf(files, FleetOf("0.50.0",
+        RunbookRequest order = OrderOf(files, FleetOf("0.50.0",
             "consensusA=v0.50.0-without-adx consensusB=v0.50.0-arm"), "protocol-version");
         Assert.That((order.Plan.Steps.Count, order.Inventory.IsDone), Is.EqualTo((0, true)));
     }
@@ -225,7 +225,7 @@ public sealed class BriefPlanTests
             Throws.TypeOf<ScenarioException>().With.Message.Contains(cause));
     }
 
-    private static void AssertAgreement(Node[] fleet, BriefOrder order, RunSpec spec, string round)
+    private static void AssertAgreement(Node[] fleet, RunbookRequest order, RunSpec spec, string round)
     {
         UpgradeSpec upgrade = spec.Upgrade!;
         Assert.That(spec.Nodes.Select((node, i) => (node.Name, upgrade.FirstOf(i).Version!.ToString())),
@@ -330,21 +330,21 @@ public sealed class BriefPlanTests
             .SelectMany(role => Enumerable.Range(0, role.Second).Select(i =>
                 new Node($"{NodesFormat.NameOf(role.First)}{(char)('A' + i)}", role.First, $"op{i}", "", "")));
 
-    private static BriefOrder OrderOf(
+    private static RunbookRequest OrderOf(
         Written files, Node[] fleet, string strategy, int minutes = 10, string to = "0.50.0")
     {
         files.With("nodes.csv", "id,role,weight,region,operator,version\n" + string.Concat(fleet.Select(node =>
             $"{node.Name},{NodesFormat.NameOf(node.Role)},100,us-east-1,{node.Operator},"
                 + $"{node.Version}{node.Flavour}\n")));
         var inventory = Inventory.Read(files.PathOf("nodes.csv"), to);
-        Playbook playbook = Playbook.All.Single(one => one.Name == strategy);
-        return new BriefOrder(inventory, playbook.For(inventory), SimDuration.FromSeconds(60 * minutes), Noon, null,
+        StrategyRunbook playbook = StrategyRunbook.All.Single(one => one.Name == strategy);
+        return new RunbookRequest(inventory, playbook.For(inventory), SimDuration.FromSeconds(60 * minutes), Noon, null,
             "mainnet-2025", 1);
     }
 
     /// <summary>The runs of all scenarios, so that the variants are checked to be valid too.</summary>
-    private static IReadOnlyList<PlannedRun> Resolve(Written files, BriefOrder order) => Plan.Of(files.With("s.yaml",
-        Rehearsal.FileOf(order, "flowsim brief", "nodes.csv", order.Playbook.Rehearsals(order))).Load());
+    private static IReadOnlyList<PlannedRun> Resolve(Written files, RunbookRequest order) => Plan.Of(files.With("s.yaml",
+        RunbookScenario.FileOf(order, "flowsim brief", "nodes.csv", order.Playbook.Rehearsals(order))).Load());
 
     private sealed record Node(string Name, Role Role, string Operator, string Version, string Flavour);
 

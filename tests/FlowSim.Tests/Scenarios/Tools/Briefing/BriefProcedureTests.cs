@@ -18,7 +18,7 @@ public sealed class BriefProcedureTests
     public void A_drain_holds_whether_planned_or_begun_on_a_backlog(string procedure, string variant, bool halts)
     {
         Measurement run = Run(procedure, variant);
-        Assert.That(Outcome.IsStuck(run), Is.EqualTo(halts));
+        Assert.That(RunbookResult.IsStuck(run), Is.EqualTo(halts));
         if (!halts) Assert.That(run["upgrades-passed"], Is.EqualTo(1));
     }
 
@@ -27,7 +27,7 @@ public sealed class BriefProcedureTests
     {
         Measurement run = Run("drain", "shared-bug");
         Assert.That(Harm.Of(run).Select(harm => harm.Code), Is.EqualTo(["incorrect-seal"]));
-        Assert.That(Outcome.WrongOf(run).Select(start => start.By), Is.Not.Empty.And.All.EqualTo(Detector.Nobody));
+        Assert.That(RunbookResult.WrongOf(run).Select(start => start.By), Is.Not.Empty.And.All.EqualTo(Detector.Nobody));
     }
 
     [Test, Long]
@@ -44,21 +44,21 @@ public sealed class BriefProcedureTests
     public void Verifiers_that_missed_the_last_upgrade_take_part_in_a_drain(string variant, bool fallsBack)
     {
         Measurement run = Run("drain", variant, verifiers: "0.48.0");
-        Assert.That((Outcome.IsStuck(run), Outcome.IsUnverified(run)), Is.EqualTo((false, fallsBack)));
+        Assert.That((RunbookResult.IsStuck(run), RunbookResult.IsUnverified(run)), Is.EqualTo((false, fallsBack)));
     }
 
     [Test, Long]
     public void A_plan_that_halts_gets_a_warning_and_a_tested_remedy()
     {
         using Written files = Fleet("0.49.0");
-        BriefOrder order = Order(files.PathOf("nodes.csv"), "at-height");
-        Outcome[] halted = [new(order.Playbook.Rehearsals(order)[0], [Run("at-height", "as-planned")])];
+        RunbookRequest order = Order(files.PathOf("nodes.csv"), "at-height");
+        RunbookResult[] halted = [new(order.Playbook.Rehearsals(order)[0], [Run("at-height", "as-planned")])];
         Assert.That(new BriefVerdict(order, halted).Warning,
             Does.StartWith("Warning: this plan halted in 1 of 1 run; try --procedure drain"));
         FailureCause trouble = FailureCause.Of(order, halted).Single(one => one.Trial(order) is not null);
-        Rehearsal trial = trouble.Trial(order)!;
-        files.With("s.yaml", Rehearsal.FileOf(order, "flowsim brief", "nodes.csv", [trial]));
-        Assert.That(trouble.Row(order, new Outcome(trial, [new RunbookWorld(Plan.Of(files.Load())[0]).Measured]))[^1],
+        RunbookScenario trial = trouble.Trial(order)!;
+        files.With("s.yaml", RunbookScenario.FileOf(order, "flowsim brief", "nodes.csv", [trial]));
+        Assert.That(trouble.Row(order, new RunbookResult(trial, [new RunbookWorld(Plan.Of(files.Load())[0]).Measured]))[^1],
             Does.Match("With the repair after a diagnosis of 10 min, sealing was down for [0-9]+ min.* unverified"));
     }
 
@@ -120,7 +120,7 @@ public sealed class BriefProcedureTests
     public void An_upgrade_in_or_shortly_before_the_DKG_gets_a_warning(double hoursToEpochEnd, bool warns)
     {
         DateTime at = new(2027, 1, 13, 14, 0, 0);
-        BriefOrder order = Order(Path.Combine(Examples, "nodes.csv"), "drain") with { Profile = "mainnet-2025" };
+        RunbookRequest order = Order(Path.Combine(Examples, "nodes.csv"), "drain") with { Profile = "mainnet-2025" };
         order = order with { At = at, Epoch = EpochAhead.Ending(at.AddHours(hoursToEpochEnd), order.Lengths) };
         Assert.That(Draft(order).Summary.Any(line => line.Text.Contains("'committed'")), Is.EqualTo(warns));
     }
@@ -128,24 +128,24 @@ public sealed class BriefProcedureTests
     [Test]
     public void Many_operators_do_not_push_the_steps_off_the_first_page()
     {
-        BriefOrder order = Order(Path.Combine(Examples, "next-upgrade.csv"), "drain");
+        RunbookRequest order = Order(Path.Combine(Examples, "next-upgrade.csv"), "drain");
         IReadOnlyList<SheetPart> parts = Draft(order).Parts;
         SheetPart own = parts.Single(part => part.Question is "Which nodes are yours?");
         Assert.That((parts[0].Table.Count, own.IsOnNewSheet), Is.EqualTo((Duties.Heads, true)));
         Assert.That(own.Table.Skip(1), Is.EqualTo(Duties.Of(order).Skip(Duties.Heads)));
     }
 
-    private static Sheet Draft(BriefOrder order) =>
+    private static Sheet Draft(RunbookRequest order) =>
         new BriefSheet(order, []).Make();
 
-    private static BriefOrder Order(string list, string procedure)
+    private static RunbookRequest Order(string list, string procedure)
     {
-        BriefOrder order = new(Inventory.Read(list, "0.50.0"), Playbook.All[0], SimDuration.FromSeconds(60), null, null,
+        RunbookRequest order = new(Inventory.Read(list, "0.50.0"), StrategyRunbook.All[0], SimDuration.FromSeconds(60), null, null,
             "mainnet-2026", 1);
         return order.Affecting("", "100%") with
         {
             Height = 1500,
-            Chosen = VerifierTiming.Candidates(order).Single(one => Nearest.IsSame(one.Name, procedure)),
+            Chosen = VerifierTiming.Candidates(order).Single(one => Suggestions.IsSame(one.Name, procedure)),
         };
     }
 
@@ -159,9 +159,9 @@ public sealed class BriefProcedureTests
     private static Measurement Run(string procedure, string variant, string verifiers = "0.49.0")
     {
         using Written files = Fleet(verifiers);
-        BriefOrder order = Order(files.PathOf("nodes.csv"), procedure);
-        IReadOnlyList<Rehearsal> all = [.. order.Playbook.Rehearsals(order), .. EmergencyCases.Rehearsals(order)];
-        files.With("s.yaml", Rehearsal.FileOf(order, "flowsim brief", "nodes.csv", all));
+        RunbookRequest order = Order(files.PathOf("nodes.csv"), procedure);
+        IReadOnlyList<RunbookScenario> all = [.. order.Playbook.Rehearsals(order), .. EmergencyCases.Rehearsals(order)];
+        files.With("s.yaml", RunbookScenario.FileOf(order, "flowsim brief", "nodes.csv", all));
         return new RunbookWorld(Plan.Of(files.Load()).Single(run => run.Scenario.Name == variant)).Measured;
     }
 }

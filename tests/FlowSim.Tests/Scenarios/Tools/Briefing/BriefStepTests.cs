@@ -7,9 +7,9 @@ namespace FlowSim.Tests.Scenarios;
 /// <summary>A drain's steps can be followed in their order, and agree with each other.</summary>
 public sealed class BriefStepTests
 {
-    private static BriefOrder Drain => new(
+    private static RunbookRequest Drain => new(
         Inventory.Read(Path.Combine(SchemaTests.Repository(), "docs", "examples", "nodes.csv"), "0.50.0"),
-        Playbook.All[0], SimDuration.FromSeconds(600), new DateTime(2027, 1, 13, 14, 0, 0), null, "mainnet-2025", 1)
+        StrategyRunbook.All[0], SimDuration.FromSeconds(600), new DateTime(2027, 1, 13, 14, 0, 0), null, "mainnet-2025", 1)
     {
         Height = 140_000_000,
         Chosen = VerifierTiming.Drain,
@@ -45,7 +45,7 @@ public sealed class BriefStepTests
     [Test]
     public void Nobody_stands_by_to_set_a_flag_that_is_set()
     {
-        BriefOrder order = Drain with { EmergencySealing = true };
+        RunbookRequest order = Drain with { EmergencySealing = true };
         Assert.That(Step(order, "Decide") + Step(order, "Bypass old verifiers"),
             Does.Not.Contain("stands by"));
     }
@@ -54,8 +54,8 @@ public sealed class BriefStepTests
     [Test]
     public void The_deadline_for_cancelling_is_a_height()
     {
-        Assert.That(Playbook.All[0].CallOff(Drain), Does.Contain("until height 139998900 (about 13:45)"));
-        Assert.That(Playbook.All[0].CallOff(Drain with { At = null, Height = null }),
+        Assert.That(StrategyRunbook.All[0].CallOff(Drain), Does.Contain("until height 139998900 (about 13:45)"));
+        Assert.That(StrategyRunbook.All[0].CallOff(Drain with { At = null, Height = null }),
             Does.Contain("until 1,100 blocks before the height (about 15 min)"));
     }
 
@@ -80,8 +80,8 @@ public sealed class BriefStepTests
         }
     }
 
-    private static Sheet Draft(BriefOrder order) =>
+    private static Sheet Draft(RunbookRequest order) =>
         new BriefSheet(order, []).Make();
 
-    private static string Step(BriefOrder order, string name) => Draft(order).Step(name).Text;
+    private static string Step(RunbookRequest order, string name) => Draft(order).Step(name).Text;
 }

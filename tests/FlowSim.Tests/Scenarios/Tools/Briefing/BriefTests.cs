@@ -31,10 +31,10 @@ public sealed class BriefTests
 
     private static readonly string[] LowLoad = ["--profile", "mainnet-2026"];
 
-    private static IEnumerable<string> Playbooks => Playbook.All.Select(playbook => playbook.Name);
+    private static IEnumerable<string> Playbooks => StrategyRunbook.All.Select(playbook => playbook.Name);
 
-    private static Playbook Named(string name) =>
-        Playbook.All.Single(one => one.Name.Equals(name, StringComparison.Ordinal));
+    private static StrategyRunbook Named(string name) =>
+        StrategyRunbook.All.Single(one => one.Name.Equals(name, StringComparison.Ordinal));
 
     [TestCaseSource(nameof(Playbooks))]
     public void Each_way_to_upgrade_is_an_ordinary_scenario(string name)
@@ -44,11 +44,11 @@ public sealed class BriefTests
         foreach (int minutes in (int[])[1, 30, 240, 300, 14 * 24 * 60])
         {
             string world = minutes is 30 ? "testnet-2026" : "mainnet-2025";
-            BriefOrder asked = new(Inventory.Read(list, "0.50.0"), Named(name),
+            RunbookRequest asked = new(Inventory.Read(list, "0.50.0"), Named(name),
                 SimDuration.FromSeconds(60 * minutes), null, null, world, 3);
             Assert.That(asked.Playbook.Duties(asked).All(duty => duty.From <= duty.Until), name);
-            BriefOrder order = asked.Rehearsed;
-            files.With("s.yaml", Rehearsal.FileOf(order, "flowsim brief", "nodes.csv",
+            RunbookRequest order = asked.Rehearsed;
+            files.With("s.yaml", RunbookScenario.FileOf(order, "flowsim brief", "nodes.csv",
                 order.Playbook.Rehearsals(order)));
             IReadOnlyList<PlannedRun> runs = Plan.Of(files.Load());
             Assert.That(runs.Count(run => run.Scenario.Name is "as-planned"), Is.EqualTo(3));
@@ -135,7 +135,7 @@ public sealed class BriefTests
         using Written files = new Written()
             .With("nodes.csv", File.ReadAllText(list).Replace(takenOver, "foundation", StringComparison.Ordinal));
         DateTime day = new(2027, 1, 13);
-        BriefOrder order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Named(strategy),
+        RunbookRequest order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Named(strategy),
             SimDuration.FromSeconds(1800), day.AddHours(14), null, "mainnet-2025", 1);
         order = order with { Epoch = EpochAhead.Ending(day.AddHours(epochEndsAt), order.Lengths) };
         return new Preparations(order, order.Clusters).All;
@@ -167,7 +167,7 @@ public sealed class BriefTests
     {
         using Written files = new Written().With("nodes.csv", Nodes);
         DateTime at = new(2027, 1, 13, 14, 0, 0);
-        BriefOrder order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Named("rolling"),
+        RunbookRequest order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Named("rolling"),
             SimDuration.FromSeconds(1800), at, null, "mainnet-2025", 1);
         Preparations Ending(double hours) => new(
             order with { Epoch = EpochAhead.Ending(at.AddHours(hours), order.Lengths) }, clusters: 4);
@@ -198,7 +198,7 @@ public sealed class BriefTests
         + "and had not resumed by the end.")]
     public void Every_standstill_counts_in_the_first_answer(string runs, bool isStop, string answer)
     {
-        Outcome planned = new(new Rehearsal("as-planned", "") { Length = SimDuration.Zero },
+        RunbookResult planned = new(new RunbookScenario("as-planned", "") { Length = SimDuration.Zero },
             [.. runs.Split(' ').Select(run => double.Parse(run, CultureInfo.InvariantCulture)).Select(lost =>
                 new Measurement(new RunKey("s", "a", 1),
                     [new MetricValue(DivergenceMetrics.FinalityLost.Name, Math.Max(0, lost))],
@@ -249,9 +249,9 @@ public sealed class BriefTests
             .Replace("l1,collection,100,us-east-1,a,0.50.0", "l1,collection,100,us-east-1,a,0.49.0",
                 StringComparison.Ordinal);
         using Written files = new Written().With("nodes.csv", changed);
-        BriefOrder order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Playbook.All[0],
+        RunbookRequest order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), StrategyRunbook.All[0],
             SimDuration.FromSeconds(60), null, null, "mainnet-2025", 1);
-        files.With("s.yaml", Rehearsal.FileOf(order, "flowsim brief", "nodes.csv",
+        files.With("s.yaml", RunbookScenario.FileOf(order, "flowsim brief", "nodes.csv",
                 order.Playbook.Rehearsals(order)));
         RunSpec spec = Plan.Of(files.Load())[0].Spec;
         string[] runs = [.. spec.Nodes.Select((node, i) =>
@@ -267,7 +267,7 @@ public sealed class BriefTests
     {
         string list = File.ReadAllText(Path.Combine(SchemaTests.Repository(), "docs", "examples", "next-upgrade.csv"));
         using Written files = new Written().With("nodes.csv", list);
-        BriefOrder order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Named("protocol-version"),
+        RunbookRequest order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Named("protocol-version"),
             SimDuration.FromSeconds(14 * 86_400), null, null, "mainnet-2025", 1);
         LateNodes ready = new(order, order.Clusters);
         Assert.That(((Role[])[Role.Consensus, Role.Execution, Role.Verification]).Select(ready.MayBeLate),
@@ -337,7 +337,7 @@ public sealed class BriefTests
         ])
         {
             using Written files = new Written().With("nodes.csv", list);
-            BriefOrder order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Named("protocol-version"),
+            RunbookRequest order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Named("protocol-version"),
                 SimDuration.FromSeconds(14 * 86_400), null, null, "mainnet-2025", 1);
             Assert.That(new LateNodes(order, order.Clusters).Verdict, Is.EqualTo(verdict));
         }
@@ -375,7 +375,7 @@ public sealed class BriefTests
                 .And.Match("have a ledger service.*; for 1[0-9] min if they have the script but no ledger service")
                 .And.Contain("After about 8 min without a seal").And.Not.Contain(Headlines.Bug));
 
-        BriefOrder order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Named("hcu"),
+        RunbookRequest order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Named("hcu"),
             SimDuration.FromSeconds(60), null, null, "mainnet-2025", 1);
         RunOptions run = new(files.PathOf("nodes.csv"), new(null, null, null), files.PathOf("results"), 1, false, true);
         Assert.That(new BriefCommand(order, run, TextWriter.Null, TextWriter.Null, null)

@@ -17,13 +17,13 @@ public sealed class BriefTimingTests
         Assert.That(spanning.RestartsInDkg, Does.StartWith(
             "Restart no consensus node during the DKG, which runs from 2027-01-20 06:00 to 08:00 and 2027-01-27"));
 
-        BriefOrder OrderOf(int window) => new(
+        RunbookRequest OrderOf(int window) => new(
             Inventory.Read(Path.Combine(SchemaTests.Repository(), "docs", "examples", "next-upgrade.csv"), "0.50.0"),
             new NodeByNode(), SimDuration.FromSeconds(window), at, null, "mainnet-2025", 1);
 
         Preparations Of(int window, DateTime epochEnd)
         {
-            BriefOrder order = OrderOf(window);
+            RunbookRequest order = OrderOf(window);
             return new Preparations(order with { Epoch = EpochAhead.Ending(epochEnd, order.Lengths) }, order.Clusters);
         }
     }

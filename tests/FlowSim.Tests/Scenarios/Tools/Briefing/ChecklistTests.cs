@@ -70,7 +70,7 @@ public sealed class ChecklistTests
     public void A_simulated_spork_outlasts_its_slowest_operators(string scenario)
     {
         using RunbookFleet fleet = FleetOn("spork", "0.49.0");
-        Rehearsal rehearsal = fleet.Scenario(scenario);
+        RunbookScenario rehearsal = fleet.Scenario(scenario);
         UpgradeSpec upgrade = fleet.Planned(rehearsal).Spec.Upgrade!;
         SimDuration delay = new(upgrade.Operators.SwapDelay.Value(ulong.MaxValue / 1_000 * 999));
         SimTime lastStart = upgrade.Strategy.Spork!.At + upgrade.Strategy.Spork.Preparation + delay;
@@ -94,7 +94,7 @@ public sealed class ChecklistTests
             Does.EndWith(isShared ? "(cause: a lost quorum)" : "(cause in the worst run: a lost quorum)"));
 
         RunSymptom Stall(double seconds, StallCause cause) =>
-            new(SymptomKind.CollectionStall, run, new Bounded(seconds, Bound.None)) { Cause = new(cause, 0, []) };
+            new(SymptomKind.CollectionStall, run, new CensoredValue(seconds, CensoringKind.None)) { Cause = new(cause, 0, []) };
     }
 
     [Test, Long]
@@ -102,7 +102,7 @@ public sealed class ChecklistTests
     {
         using RunbookFleet fleet = new("spork", 5, [4, 1, 2, 3, 1]);
         fleet.Order = fleet.Order with { LoadState = SimDuration.FromSeconds(1200) };
-        Outcome planned = fleet.Run(fleet.Scenario()).Outcome;
+        RunbookResult planned = fleet.Run(fleet.Scenario()).Outcome;
 
         Assert.That(planned.Pauses.Single(), Is.GreaterThan(60));
         Assert.That(new BriefVerdict(fleet.Order, [planned]).Text,
@@ -143,7 +143,7 @@ public sealed class ChecklistTests
                 + $"], rollouts: [ {{ image: old, {Two}, from: 2m, window: 1m, max-offline: 34% }} ], operators: "
                 + "{ downtime: 10s, swap-delay: 10s }, "
                 + $"{(followsRunbook ? RunbookWorld.Quick : "recovery: none")} }}"));
-        Assert.That(Outcome.IsStuck(world.Measured), Is.EqualTo(!followsRunbook));
+        Assert.That(RunbookResult.IsStuck(world.Measured), Is.EqualTo(!followsRunbook));
         if (!followsRunbook) return;
         Assert.That(world.Causes, Is.EqualTo([new FaultyVersion().Diagnosis]));
         Assert.That(Harm.IncorrectSeal.IsIn(world.Measured), Is.False);

@@ -44,7 +44,7 @@ public sealed class FailingReleaseTests
         using CheckingOperators operators = new(run.Spec) { Pause = SimDuration.FromSeconds(120) };
         Measurement measured = operators.Follow(run);
         TestContext.Out.WriteLine(Invariant($"{operators.Restarts} restarts\n{string.Join('\n', operators.Readings)}"));
-        Assert.That((operators.HaveStopped, Outcome.IsStuck(measured)), Is.EqualTo((true, false)));
+        Assert.That((operators.HaveStopped, RunbookResult.IsStuck(measured)), Is.EqualTo((true, false)));
         Assert.That(operators.Restarts, Is.LessThan(3));
         return operators.Readings;
     }

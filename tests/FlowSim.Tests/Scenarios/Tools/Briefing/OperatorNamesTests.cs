@@ -167,15 +167,15 @@ public sealed class OperatorNamesTests
         EpochAhead keys = new(noon.AddMinutes(2), noon.AddHours(2), noon.AddHours(8));
         string list = File.ReadAllText(Path.Combine(SchemaTests.Repository(), "docs", "examples", "nodes.csv"))
             .Replace("-without-adx", "-without-netgo-without-adx");
-        foreach ((Playbook playbook, string nodes, long window, EpochAhead? epoch) in
-            from playbook in Playbook.All
+        foreach ((StrategyRunbook playbook, string nodes, long window, EpochAhead? epoch) in
+            from playbook in StrategyRunbook.All
             from nodes in (string[])[list, Regex.Replace(list, @"(?<=execution-1,.*)0\.49\.0", "0.50.0")]
             from epoch in (EpochAhead?[])[null, keys, keys with { IsFallback = true }]
             from window in epoch is null ? (long[])[600, 2 * 86_400] : [600]
             select (playbook, nodes, window, epoch))
         {
             var inventory = Inventory.Read(files.With("nodes.csv", nodes).PathOf("nodes.csv"), "0.50.0");
-            BriefOrder order = new(inventory, playbook.For(inventory), SimDuration.FromSeconds(window), noon, epoch,
+            RunbookRequest order = new(inventory, playbook.For(inventory), SimDuration.FromSeconds(window), noon, epoch,
                 "mainnet-2025", 1);
             if (epoch is null) order = order with { Timing = VerifierTiming.Drain };
             SheetText.Write(text, new BriefSheet(order, [])

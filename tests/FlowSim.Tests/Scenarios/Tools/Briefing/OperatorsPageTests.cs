@@ -69,7 +69,7 @@ public sealed class OperatorsPageTests
     public void A_remedy_follows_from_the_cause(Role role, bool isExposed, string remedy)
     {
         using Written files = new Written().With("nodes.csv", Nodes);
-        BriefOrder order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Playbook.All[0],
+        RunbookRequest order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), StrategyRunbook.All[0],
             SimDuration.FromSeconds(600), null, null, "mainnet-2025", 1);
         bool isWrong = role != Role.Consensus;
         Measurement run = new(new RunKey("s", "a", 1), [new MetricValue(MissingApproval.Kind.Name, 1)],

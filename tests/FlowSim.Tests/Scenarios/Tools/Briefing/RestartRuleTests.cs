@@ -49,7 +49,7 @@ public sealed class RestartRuleTests
         int[] counts = CountsOf(list);
         using RunbookFleet fleet = new("rolling", 10, counts, list,
             Sizes.AreFull ? null : Upgraded("(?!consensus-[01]|verification-0|collection-0)"));
-        Rehearsal planned = fleet.Scenario();
+        RunbookScenario planned = fleet.Scenario();
         // The checks take longer than the judgement of the simulated operators.
         SimDuration checks = SimDuration.FromSeconds(60).Times(fleet.Order.Plan.Restarting(Role.Consensus).Count);
         PlannedRun run = fleet.Planned(planned with { Seed = (ulong)list, Length = planned.Length + checks });
@@ -62,7 +62,7 @@ public sealed class RestartRuleTests
         TestContext.Out.WriteLine(string.Join('\n', others.AsEnumerable()));
         Assert.That(others.Where(one => one.Stops), Is.Empty);
         Assert.That(operators.Passes, Is.EqualTo(fleet.Order.Inventory.Older.Count()));
-        Assert.That(new Outcome(planned, [measured]).Stopped, Is.Zero);
+        Assert.That(new RunbookResult(planned, [measured]).Stopped, Is.Zero);
         Assert.That(longest, Is.LessThan(RunStall.Minute));
     }
 
@@ -124,7 +124,7 @@ public sealed class RestartRuleTests
         using RunbookFleet fleet = new(strategy, 10, [1, 1, 3, 3, 1], edit: Upgraded("co|access"));
         var (bug, trace) = fleet.Run(fleet.Scenario("bug"));
         Assert.That((bug.Stopped, bug.Stuck, bug.EndDiverged), Is.EqualTo((1, 0, 1)));
-        Rehearsal trial = FailureCause.Of(fleet.Order, [bug]).Single(one => one.Stopped.Count > 0).Trial(fleet.Order)!;
+        RunbookScenario trial = FailureCause.Of(fleet.Order, [bug]).Single(one => one.Stopped.Count > 0).Trial(fleet.Order)!;
         var (repaired, after) = fleet.Run(trial);
         Assert.That((trial.Name, repaired.Stuck, repaired.EndDiverged), Is.EqualTo(("faulty-version", 0, 0)));
         Assert.That(trace.ReturnsAtAnnouncement ?? after.ReturnsAtAnnouncement, Is.Null);
@@ -136,7 +136,7 @@ public sealed class RestartRuleTests
     {
         using RunbookFleet fleet =
             new("protocol-version", 10, [1, 1, 3, 3, 1], edit: Upgraded("co|access|execution-[12]"));
-        Rehearsal planned = fleet.Scenario();
+        RunbookScenario planned = fleet.Scenario();
         UpgradePlan faulty = planned.Upgrade.WithBug("slip", 0.1, ("difference", "events"), ("from-height", 1_300),
             ("of", UpgradePlan.Named(["execution-0"])));
         var (outcome, trace) = fleet.Run(planned with { Upgrade = faulty });
@@ -147,7 +147,7 @@ public sealed class RestartRuleTests
     public void A_withdrawn_release_is_not_activated()
     {
         using RunbookFleet fleet = new("protocol-version", 10, [1, 1, 2, 3, 2], edit: Upgraded("(?!access-0)"));
-        Rehearsal planned = fleet.Scenario();
+        RunbookScenario planned = fleet.Scenario();
         const string Back = "{ image: v0-49-0, of: { nodes: [access-0] }, from: 500s }";
         var (_, trace) = fleet.Run(planned with
         {
@@ -179,7 +179,7 @@ public sealed class RestartRuleTests
     {
         using RunbookFleet fleet = new("protocol-version", 10, [1, 1, 3, 3, 1], edit: Upgraded("(?!execution-0)"));
         fleet.Order = fleet.Order with { LoadState = SimDuration.FromSeconds(1_200) };
-        Outcome slow = fleet.Run(fleet.Scenario("slow-blocks")).Outcome;
+        RunbookResult slow = fleet.Run(fleet.Scenario("slow-blocks")).Outcome;
         Assert.That(slow.Activated, Is.EqualTo(1));
         Assert.That(new RunSections(fleet.Order, [slow, slow]).All[^1].Answer, Does.Match("rollout can take 1 h"));
     }
@@ -205,8 +205,8 @@ public sealed class RestartRuleTests
     public void The_recovery_is_written_even_if_no_bug_struck(string strategy, string version)
     {
         using RunbookFleet fleet = new(strategy, 10, Least, edit: row => row.Replace("0.49.0", version));
-        Rehearsal trial =
-            FailureCause.Of(fleet.Order, []).Select(one => one.Trial(fleet.Order)).OfType<Rehearsal>().Single();
+        RunbookScenario trial =
+            FailureCause.Of(fleet.Order, []).Select(one => one.Trial(fleet.Order)).OfType<RunbookScenario>().Single();
         Assert.That(fleet.Planned(trial).Scenario.Name, Is.EqualTo("faulty-version"));
     }
 
@@ -266,10 +266,10 @@ public sealed class RestartRuleTests
     private static Func<string, string> Upgraded(string names) =>
         row => Regex.Replace(row, $"(?<=^({names}).*)0.49.0", "0.50.0");
 
-    private static IReadOnlyList<YamlNode> RolloutsOf(Rehearsal rehearsal) =>
-        rehearsal.Upgrade.Written([], "", Rehearsal.Text).Find("rollouts")!.Each;
+    private static IReadOnlyList<YamlNode> RolloutsOf(RunbookScenario rehearsal) =>
+        rehearsal.Upgrade.Written([], "", RunbookScenario.Text).Find("rollouts")!.Each;
 
-    private static Rehearsal Governed(Rehearsal rehearsal, string act) =>
+    private static RunbookScenario Governed(RunbookScenario rehearsal, string act) =>
         rehearsal with { Upgrade = rehearsal.Upgrade with { Governance = [Parse(act)] } };
 
     private static YamlNode Parse(string text) => YamlText.Parse(InputFile.Of("test", Encoding.UTF8.GetBytes(text)));

@@ -22,7 +22,7 @@ public sealed class RollingPlanTests
     public void A_working_day_gives_a_runbook_and_a_study_of_one_plan()
     {
         using Written files = new();
-        BriefOrder order = OrderOf(files, 7, 8 * 60) with { LoadState = Minutes(20) };
+        RunbookRequest order = OrderOf(files, 7, 8 * 60) with { LoadState = Minutes(20) };
         RollingTimes times = NodeByNode.TimesOf(order)!;
         RunSpec study = Plan.Of(files.With("s.yaml", RollingStudy.FileOf(order, times, "flowsim")).Load())[0].Spec;
         Assert.That(files.Load().Scenarios[0].StudyAssumptions, Has.Some.Contains("verifiers do not share it"));
@@ -44,7 +44,7 @@ public sealed class RollingPlanTests
     public void The_soak_follows_from_the_share_and_the_window(int window, long share, int soak, string said)
     {
         using Written files = new();
-        BriefOrder order = OrderOf(files, 3, window) with { BugShare = share };
+        RunbookRequest order = OrderOf(files, 3, window) with { BugShare = share };
         Assert.That(order.Plan.InTurns!.Turns!.Plan!.Soak, Is.EqualTo(Minutes(soak)));
         Assert.That(string.Join(' ', BriefSheet.Reach(order).Select(line => line.Text)), Does.Match(said));
     }
@@ -53,7 +53,7 @@ public sealed class RollingPlanTests
     public void The_trace_keeps_the_printed_order_and_the_soak(int window, int loading, string scenario)
     {
         using Written files = new();
-        BriefOrder order = OrderOf(files, 3, window);
+        RunbookRequest order = OrderOf(files, 3, window);
         if (loading > 0) order = order with { LoadState = SimDuration.FromSeconds(loading) };
         RunSpec spec = RunOf(files, order, scenario).Spec;
         Restarts trace = new(spec);
@@ -75,11 +75,11 @@ public sealed class RollingPlanTests
     public void A_result_that_differs_stops_the_rollout(int fromHeight, int upgraded)
     {
         using Written files = new();
-        BriefOrder order = OrderOf(files, 4, 30);
-        Rehearsal planned = order.Playbook.Rehearsals(order)[0];
+        RunbookRequest order = OrderOf(files, 4, 30);
+        RunbookScenario planned = order.Playbook.Rehearsals(order)[0];
         UpgradePlan faulty = planned.Upgrade.WithBug("slip", 0.1, ("difference", "events"),
             ("from-height", fromHeight), ("of", UpgradePlan.Named(["e0"])));
-        files.With("s.yaml", Rehearsal.FileOf(order, "flowsim", "nodes.csv", [planned with { Upgrade = faulty }]));
+        files.With("s.yaml", RunbookScenario.FileOf(order, "flowsim", "nodes.csv", [planned with { Upgrade = faulty }]));
         RunSpec spec = Plan.Of(files.Load())[0].Spec;
         Restarts trace = new(spec);
         Simulation.Run(spec, [trace]);
@@ -101,7 +101,7 @@ public sealed class RollingPlanTests
     public void A_downgrade_distrusts_the_abandoned_version()
     {
         using Written files = new();
-        BriefOrder order = Downgrade(files);
+        RunbookRequest order = Downgrade(files);
         Assert.That(RunOf(files, order, NodeByNode.Bug).Spec.Upgrade!.Images.Where(image => image.Bugs.Count > 0)
             .Select(image => image.Version!.ToString()), Is.EqualTo((string[])["0.51.0"]));
         Assert.That(string.Concat(TurnsOf(order).Select(row => row[0])), Is.EqualTo("1233"));
@@ -126,7 +126,7 @@ public sealed class RollingPlanTests
     public void The_runbook_says_if_its_soak_cannot_protect_the_network(int executors, string upgraded, int warnings)
     {
         using Written files = new();
-        BriefOrder order = OrderOf(files, executors, 480);
+        RunbookRequest order = OrderOf(files, executors, 480);
         string path = files.PathOf("nodes.csv");
         File.WriteAllText(path, Regex.Replace(File.ReadAllText(path), $"(?<={upgraded},.*)0.49.0", "0.50.0"));
         Assert.That(Draft(order with { Inventory = Inventory.Read(path, "0.50.0") }).Summary.Select(line => line.Name),
@@ -137,7 +137,7 @@ public sealed class RollingPlanTests
     public void Only_a_rollback_repairs_a_diverged_node(string scenario, int left)
     {
         using Written files = new();
-        Outcome outcome = OutcomeOf(files, Downgrade(files), scenario);
+        RunbookResult outcome = OutcomeOf(files, Downgrade(files), scenario);
         Assert.That(outcome.Wrong, Is.Not.Empty);
         Assert.That((outcome.EndDiverged, outcome.Stuck), Is.EqualTo((left, 0)));
     }
@@ -154,16 +154,16 @@ public sealed class RollingPlanTests
 
     private static SimDuration Minutes(int count) => SimDuration.FromSeconds(60 * count);
 
-    private static Sheet Draft(BriefOrder order) =>
+    private static Sheet Draft(RunbookRequest order) =>
         new BriefSheet(order, []).Make();
 
-    private static IEnumerable<IReadOnlyList<string>> TurnsOf(BriefOrder order) =>
+    private static IEnumerable<IReadOnlyList<string>> TurnsOf(RunbookRequest order) =>
         Draft(order).Parts.Single(part => part.Question is RollingText.Order).Table.Skip(1);
 
-    private static BriefOrder Downgrade(Written files) => OrderOf(files, 4, 30, "0.51.0", "0.50.0");
+    private static RunbookRequest Downgrade(Written files) => OrderOf(files, 4, 30, "0.51.0", "0.50.0");
 
     /// <summary>Three operators share the execution nodes, in runs of names.</summary>
-    private static BriefOrder OrderOf(
+    private static RunbookRequest OrderOf(
         Written files, int executors, int window, string version = "0.49.0", string others = "0.49.0")
     {
         files.With("nodes.csv", string.Join('\n',
@@ -174,19 +174,19 @@ public sealed class RollingPlanTests
             .. Enumerable.Range(0, executors).Select(i =>
                 FormattableString.Invariant($"e{i},execution,us-east-1,{"abc"[3 * i / executors]},{version}")),
         ]));
-        return new BriefOrder(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), new NodeByNode(), Minutes(window),
+        return new RunbookRequest(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), new NodeByNode(), Minutes(window),
             Morning, null, "mainnet-2026", 1);
     }
 
-    private static PlannedRun RunOf(Written files, BriefOrder order, string scenario) => Plan.Of(files.With("s.yaml",
-            Rehearsal.FileOf(order, "flowsim", "nodes.csv", order.Playbook.Rehearsals(order))).Load())
+    private static PlannedRun RunOf(Written files, RunbookRequest order, string scenario) => Plan.Of(files.With("s.yaml",
+            RunbookScenario.FileOf(order, "flowsim", "nodes.csv", order.Playbook.Rehearsals(order))).Load())
         .Single(run => run.Scenario.Name == scenario);
 
-    private static Outcome OutcomeOf(Written files, BriefOrder order, string scenario)
+    private static RunbookResult OutcomeOf(Written files, RunbookRequest order, string scenario)
     {
         PlannedRun run = RunOf(files, order, scenario);
         RunObserver metrics = new(run.Key, run.Spec, run.Scenario.WarmupViews);
-        return new Outcome(order.Playbook.Rehearsals(order)[0],
+        return new RunbookResult(order.Playbook.Rehearsals(order)[0],
             [RunCompletion.CompleteAlone(run, metrics.Measure(Simulation.Run(run.Spec, [metrics])))]);
     }
 

@@ -20,12 +20,12 @@ internal sealed class RunbookFleet : IDisposable
                 (role, i) => $"{role.First}-{i},{role.First},100,0.49.0")
             .Select(row => $"{edit?.Invoke(row) ?? row},{Regions[random.Next(5)]},op{random.Next(operators)}")
             .Prepend("id,role,weight,version,region,operator")));
-        Order = new BriefOrder(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"),
-            Playbook.All.Single(one => one.Name == strategy),
+        Order = new RunbookRequest(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"),
+            StrategyRunbook.All.Single(one => one.Name == strategy),
             SimDuration.FromSeconds(60 * minutes), null, null, "mainnet-2025", 1).Checked();
     }
 
-    public BriefOrder Order { get; set; }
+    public RunbookRequest Order { get; set; }
 
     public Sheet Sheet => new BriefSheet(Order, []).Make();
 
@@ -33,13 +33,13 @@ internal sealed class RunbookFleet : IDisposable
     public Dictionary<Role, int> PrintedLimits => Sheet.Parts.Single(part => part.Question is RestartText.Question)
         .Table.Skip(1).ToDictionary(row => Enum.Parse<Role>(row[0]), row => int.Parse(row[1], null));
 
-    public Rehearsal Scenario(string name = "as-planned") =>
+    public RunbookScenario Scenario(string name = "as-planned") =>
         Order.Playbook.Rehearsals(Order).Single(one => one.Name == name);
 
-    public PlannedRun Planned(Rehearsal scenario) =>
-        Plan.Of(files.With("s.yaml", Rehearsal.FileOf(Order, "flowsim", "nodes.csv", [scenario])).Load())[0];
+    public PlannedRun Planned(RunbookScenario scenario) =>
+        Plan.Of(files.With("s.yaml", RunbookScenario.FileOf(Order, "flowsim", "nodes.csv", [scenario])).Load())[0];
 
-    public (Outcome Outcome, Absences Trace) Run(Rehearsal scenario)
+    public (RunbookResult Outcome, Absences Trace) Run(RunbookScenario scenario)
     {
         PlannedRun run = Planned(scenario);
         (RunObserver metrics, Absences trace) = (new(run.Key, run.Spec, run.Scenario.WarmupViews), new(run.Spec));

@@ -171,6 +171,6 @@ public sealed class StopTextTests
                 + "chance: 1, from-height: 30, below-height: 31 } ] } ], initial: [ { image: new, of: { role: "
                 + "verification } } ], operators: { downtime: 10s, swap-delay: 5s }, recovery: [ { when: no-seal, "
                 + $"for: 30s, diagnosis: 1s, steps: [ {{ act: install, image: old }}{step} ] }} ] }}"));
-        Assert.That(Outcome.IsStuck(world.Measured), Is.EqualTo(isStuck));
+        Assert.That(RunbookResult.IsStuck(world.Measured), Is.EqualTo(isStuck));
     }
 }

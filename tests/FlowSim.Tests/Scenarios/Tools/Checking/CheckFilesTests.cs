@@ -113,8 +113,8 @@ public sealed class CheckFilesTests
     [Test]
     public void A_figure_that_is_gone_is_no_figure_that_stayed()
     {
-        RunLine Line(string digest, params string[] metrics) => new(new RunKey("s", "set", 1), "", digest, [], [],
-            metrics.ToDictionary(metric => metric, _ => new Bounded(1), StringComparer.Ordinal), []);
+        BaselineRun Line(string digest, params string[] metrics) => new(new RunKey("s", "set", 1), "", digest, [], [],
+            metrics.ToDictionary(metric => metric, _ => new CensoredValue(1), StringComparer.Ordinal), []);
         string Answer(params string[] now) => CheckText.Answer(new Check("s.yaml", new DateOnly(2026, 12, 24),
             Baseline.None with { Runs = [Line("a", "block-rate")] },
             [new ComparedRun(Line("a", "block-rate"), Line("b", now), now.Length == 0 ? ["block-rate"] : [], false)],
@@ -128,8 +128,8 @@ public sealed class CheckFilesTests
     {
         RunNote[] many = [.. Enumerable.Range(1, 50_000).Select(seed => new RunNote(new RunKey("s", "set", (ulong)seed),
             $"expectation missed: number {seed} of <many>"))];
-        RunLine run = new(many[0].Run, "", "", [], [],
-            new Dictionary<string, Bounded>(StringComparer.Ordinal), []);
+        BaselineRun run = new(many[0].Run, "", "", [], [],
+            new Dictionary<string, CensoredValue>(StringComparer.Ordinal), []);
         string text = CheckMarkdown.Text(new Check("s.yaml", new DateOnly(2026, 12, 24), Baseline.None,
             [new ComparedRun(null, run, [], IsAskedOtherwise: false)], [], many));
         Assert.That(System.Text.Encoding.UTF8.GetByteCount(text), Is.InRange(800_000, 900_100));

@@ -84,7 +84,7 @@ public sealed class CheckSafetyTests
     {
         ComparedRun pair = Of(1, _ => [("local-timeouts", 3)], _ => [("local-timeouts", 3)]).Runs[0];
         pair = pair with { Before = pair.Before! with { EndsHalted = before } };
-        RunLine now = SafetyMeasure.WithHalt(pair.Now! with { EndsHalted = true }, pair);
+        BaselineRun now = SafetyMeasure.WithHalt(pair.Now! with { EndsHalted = true }, pair);
         Assert.That(now.Figures[SafetyMeasure.HaltedAtEnd.Name].Value, Is.EqualTo(halted));
     }
 
@@ -93,7 +93,7 @@ public sealed class CheckSafetyTests
     {
         Check check = Of(2, _ => [("diverged-executors", 0), ("sealing-lost", 5)],
             _ => [(Share, 0.5), ("halted", 1), ("diverged-nodes", 5), ("diverged-executors", 1),
-                ("sealing-lost", new Bounded(90, Bound.AtLeast))]);
+                ("sealing-lost", new CensoredValue(90, CensoringKind.AtLeast))]);
         Assert.That(check.Safety.Select(change => change.What), Is.EqualTo((string[])
         [
             "runs that ended halted or stalled rose from 0 of 2 to 2 of 2",
@@ -107,7 +107,7 @@ public sealed class CheckSafetyTests
         Check check = Of(20, seed => [("finality-p50", 2), ("lost-views", 50 + seed)],
             seed => [("finality-p50", seed % 5 < 3 ? 2.5 : 1.5), ("lost-views", 1)], decides: "finality-p50");
         Assert.That(check.Moved.Select(one => (one.Metric.Name, one.Claim)),
-            Is.EqualTo(new[] { ("finality-p50", Claim.Undecided), ("lost-views", Claim.Better) }));
+            Is.EqualTo(new[] { ("finality-p50", VerdictKind.Undecided), ("lost-views", VerdictKind.Better) }));
         Assert.That(CheckText.Answer(check), Does.Contain("; inconclusive: ").And.Not.Contain("better"));
         Assert.That(CheckText.Moved(check, most: 0)!.Rows.Single()[2], Does.StartWith("finality-p50"));
     }
@@ -117,14 +117,14 @@ public sealed class CheckSafetyTests
     {
         Check check = Of(10, _ => [("finality-p50", 2)], seed => [("finality-p50", seed < 4 ? 9 : 2.3)],
             decides: "finality-p50");
-        MovedFigure moved = check.Moved.Single();
-        Assert.That((moved.Claim, moved.IsLikelyLoss), Is.EqualTo((Claim.Undecided, true)));
+        ChangedMetric moved = check.Moved.Single();
+        Assert.That((moved.Claim, moved.IsLikelyLoss), Is.EqualTo((VerdictKind.Undecided, true)));
         using MemoryStream xml = new();
         CheckXml.Write(xml, check);
         string[] texts =
         [
             CheckText.Answer(check), CheckText.Moved(check)!.Rows.Single()[^1],
-            System.Text.Encoding.UTF8.GetString(xml.ToArray()), CheckNews.Of(check).Pictures.Single().Caption,
+            System.Text.Encoding.UTF8.GetString(xml.ToArray()), CheckSummary.Of(check).Pictures.Single().Caption,
         ];
         Assert.That(texts, Is.All.Contain("likely worse").And.All.Not.Contain("inconclusive"));
         Assert.That(CheckJson.Figure.Of(moved).Verdict, Is.EqualTo("undecided"));
@@ -135,19 +135,19 @@ public sealed class CheckSafetyTests
     {
         Check check = Of(10, _ => [("finality-p50", 2)], seed => [("finality-p50", seed < 4 ? 9 : 2.3)],
             decides: "finality-p50");
-        MovedFigure likely = check.Moved.Single();
-        MovedFigure censored =
-            likely with { Set = "b", Claim = Claim.Incomplete, Difference = likely.Now with { Low = -1 } };
+        ChangedMetric likely = check.Moved.Single();
+        ChangedMetric censored =
+            likely with { Set = "b", Claim = VerdictKind.Incomplete, Difference = likely.Now with { Low = -1 } };
         Assert.That(Clauses(censored), Is.EqualTo((string[])["censored"]));
         Assert.That(Clauses(censored, likely), Is.EqualTo((string[])["likely worse"]));
-        Assert.That(Clauses(censored, likely, likely with { Set = "c", Claim = Claim.Worse }),
+        Assert.That(Clauses(censored, likely, likely with { Set = "c", Claim = VerdictKind.Worse }),
             Is.EqualTo((string[])["worse"]));
 
-        IEnumerable<string> Clauses(params MovedFigure[] moved) =>
+        IEnumerable<string> Clauses(params ChangedMetric[] moved) =>
             CheckText.Answer(check with { Moved = moved }).Split("; ").Skip(1).Select(clause => clause.Split(':')[0]);
     }
 
-    private static Check Of(int seeds, Func<int, (string, Bounded)[]> before, Func<int, (string, Bounded)[]> now,
+    private static Check Of(int seeds, Func<int, (string, CensoredValue)[]> before, Func<int, (string, CensoredValue)[]> now,
         params string[] decides)
     {
         ComparedRun[] runs = [.. Enumerable.Range(1, seeds).Select(seed =>
@@ -160,7 +160,7 @@ public sealed class CheckSafetyTests
             tests.Moved, [])
         { Safety = SafetyChange.Of(runs, tests, new HashSet<string>()) };
 
-        static RunLine Line(int seed, string digest, Func<int, (string, Bounded)[]> values) => new(
+        static BaselineRun Line(int seed, string digest, Func<int, (string, CensoredValue)[]> values) => new(
             new RunKey("s", "hcu", (ulong)seed), "", digest, [], [],
             values(seed).ToDictionary(), [new CountedWindow("0s..5m", 6, 3).Line]);
     }

@@ -50,13 +50,13 @@ internal sealed class CheckTests : AcceptedNight
     public void A_baseline_of_the_first_format_is_held_against_figures_alone(string format, int expected)
     {
         Edit(Baseline, "flowsim baseline 3", format);
-        RunLine run = Read().Runs[0];
+        BaselineRun run = Read().Runs[0];
         string other = File.ReadAllText(Baseline).Split('\n')
             .First(line => line.StartsWith("1 ", StringComparison.Ordinal))
             .Split(' ', StringSplitOptions.RemoveEmptyEntries)[2];
         Edit(Baseline, other, "0123456789abcdef0123456789abcdef");
         Assert.That(Check().Code, Is.EqualTo(expected));
-        string finality = FigureWord.Of(run.Figures["finality-p50"]);
+        string finality = MetricToken.Of(run.Figures["finality-p50"]);
         Edit(Baseline, $" {finality} ", " 9.25 ");
         Assert.That(Check().Code, Is.EqualTo(ExitCode.ExpectationMissed));
     }

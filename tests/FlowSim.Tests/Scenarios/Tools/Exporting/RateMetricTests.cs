@@ -220,12 +220,12 @@ public sealed class RateMetricTests
     public void A_baseline_keeps_the_counts(string word, int events, int total, int censored)
     {
         RateCount count = new(events, total, censored);
-        Assert.That((CountWord.Of(count), CountWord.Parse(word)), Is.EqualTo((word, count)));
+        Assert.That((CountToken.Of(count), CountToken.Parse(word)), Is.EqualTo((word, count)));
     }
 
     [TestCase("6/5"), TestCase("2/5+4?"), TestCase("-1/5"), TestCase("0.4"), TestCase("1/99999999999")]
     public void Impossible_counts_are_refused(string word) =>
-        Assert.That(() => CountWord.Parse(word), Throws.TypeOf<FormatException>());
+        Assert.That(() => CountToken.Parse(word), Throws.TypeOf<FormatException>());
 
     [Test, Long]
     public void A_sweep_without_evidence_is_inconclusive_and_says_what_seeds_can_do()
@@ -233,16 +233,16 @@ public sealed class RateMetricTests
         string study = Study.Replace("[hcu, rolling]", "[hcu]")
             .Replace("execution: 3", "execution: 6") + $"    decides: [{Rejoin}]\n";
         string small = study.Replace("execution: 6", "execution: 3");
-        Statement flat = Of(small.Replace("10%", "0.01%"), "[5s, 10s]");
+        ComposedAnswer flat = Of(small.Replace("10%", "0.01%"), "[5s, 10s]");
         Assert.That(flat.Conclusion, Does.Contain("rejoins at every level from backup age 5s to 10s"));
-        Statement ruledOut = Of(small.Replace("[hcu]", "[protocol-version]"), "[5s, 10s]");
+        ComposedAnswer ruledOut = Of(small.Replace("[hcu]", "[protocol-version]"), "[5s, 10s]");
         Assert.That(ruledOut.Conclusion, Does.Contain("in 0 of 3 runs at every level"));
-        Statement rising = Of(study, "[5s, 90s]");
+        ComposedAnswer rising = Of(study, "[5s, 90s]");
         Assert.That(rising.Conclusion, Does.Contain("(change not significant)."));
         Assert.That(rising.ListSentences(Section.Assumptions),
             Has.Some.Match(@"about \d+ seeds should decide\.$"));
 
-        static Statement Of(string text, string ages) =>
+        static ComposedAnswer Of(string text, string ages) =>
             ResultText.Of(Simulate.Yaml($"{text}    sweep: {{ backup-age: {ages} }}\n").Scenarios.Single());
     }
 

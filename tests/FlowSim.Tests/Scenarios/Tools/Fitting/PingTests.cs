@@ -74,10 +74,10 @@ public sealed class PingTests
     {
         Indication steady = Jitter(Steady(88, 200));
         Assert.That((steady.Saying, steady.Assumption.Choices[steady.InProfile].Name),
-            Is.EqualTo((Saying.Contradicted, "hardly-any")));
+            Is.EqualTo((AssumptionVerdict.Contradicted, "hardly-any")));
         // Whole milliseconds hide the 4 % by which a path of 22 ms varies.
         Assert.That(Jitter([.. Enumerable.Range(0, 200).Select(i => i % 50 == 0 ? 33.0 : 22)]).Saying,
-            Is.EqualTo(Saying.Open));
+            Is.EqualTo(AssumptionVerdict.Open));
 
         static Indication Jitter(double[] times)
         {

@@ -3,13 +3,13 @@ namespace FlowSim.Tests.Scenarios;
 /// <summary>The arguments and deadlines that <c>recover</c> derives from a snapshot, and whether they work.</summary>
 public sealed class RecoverRunbookTests
 {
-    private static RecoverOrder OrderOf(Written files, SomeSnapshot snapshot, string? profile = null)
+    private static RecoveryRequest OrderOf(Written files, SomeSnapshot snapshot, string? profile = null)
     {
         string path = files.With("snapshot.json", snapshot.Json).PathOf("snapshot.json");
         return new RecoverInput { Snapshot = path, Profile = profile, Seeds = 1 }.ToOrder();
     }
 
-    private static (Deadlines Deadlines, string Text) Runbook(Written files, RecoverOrder order)
+    private static (Deadlines Deadlines, string Text) Runbook(Written files, RecoveryRequest order)
     {
         using StringWriter output = new(), error = new();
         RunOptions options = new("recover.yaml", new Selection(null, null, null), files.PathOf("results"), 1,
@@ -24,7 +24,7 @@ public sealed class RecoverRunbookTests
     public void A_mainnet_snapshot_gives_mainnets_lengths_with_any_profile(string? profile, bool conflicts)
     {
         using Written files = new();
-        RecoverOrder order = OrderOf(files, SomeSnapshot.Mainnet, profile);
+        RecoveryRequest order = OrderOf(files, SomeSnapshot.Mainnet, profile);
         Assert.That(order.Recovery,
             Is.EqualTo(new RecoveryEpoch(8_516_000, 756_000, 739_500, 604_800, 1_800_160_000 + 604_800)));
         Assert.That(order.Sources.Conflicts.Contains("epoch length 756,000 vs 86,400 views"), Is.EqualTo(conflicts));
@@ -36,10 +36,10 @@ public sealed class RecoverRunbookTests
         SomeSnapshot saved = SomeSnapshot.Testnet;
         using Written files = new Written().With("snapshot.json", saved.Json);
         RecoverInput input = new() { Snapshot = files.PathOf("snapshot.json") };
-        RecoverOrder later = (input with { At = saved.Now + 20 }).ToOrder();
+        RecoveryRequest later = (input with { At = saved.Now + 20 }).ToOrder();
         Assert.That(later.Asked, Is.EqualTo(saved.Now));
         Assert.That(later.Sources.Note, Does.Contain("20 s before --at"));
-        RecoverOrder estimated = (input with { View = saved.View + 1_200 }).ToOrder();
+        RecoveryRequest estimated = (input with { View = saved.View + 1_200 }).ToOrder();
         Assert.That(estimated.Asked, Is.EqualTo(saved.Now + estimated.Observed!.Lengths.SecondsOf(1_200)));
         Assert.That(estimated.Sources.Note, Does.Contain("is estimated"));
         Assert.That(() => (input with { At = saved.Now - 60 }).ToOrder(),
@@ -56,7 +56,7 @@ public sealed class RecoverRunbookTests
     public void A_small_network_has_its_own_threshold_and_extension_length()
     {
         using Written files = new();
-        RecoverOrder order = OrderOf(files, SomeSnapshot.Small);
+        RecoveryRequest order = OrderOf(files, SomeSnapshot.Small);
         Assert.That((order.At.LastToSubmit, order.Recovery.FirstView, order.Later.FirstView),
             Is.EqualTo((7_560_919UL, 7_561_000UL, 7_561_600UL)));
         Assert.That(order.Recovery.AheadOfSchedule(order.At), Is.EqualTo(300));
@@ -75,7 +75,7 @@ public sealed class RecoverRunbookTests
             ViewsLeft = behind == 0 ? 2_300UL : 3_500UL,
             SecondsBehind = behind,
         };
-        RecoverOrder order = OrderOf(files, snapshot);
+        RecoveryRequest order = OrderOf(files, snapshot);
         RecoveryEpoch printed = order.Recovery;
         long deadline = Runbook(files, order).Deadlines.Earliest(order.At.LastToSubmit) - snapshot.Now;
         RunSpec spec = Plan.Of(files.With("s.yaml", FormattableString.Invariant($$"""
@@ -118,7 +118,7 @@ public sealed class RecoverRunbookTests
     [TestCase(7.0, 10_700, 10_798)]
     public void A_late_network_reaches_the_deadline_when_its_schedule_says(double? rate, int least, int most)
     {
-        RecoverOrder order = new RecoverInput
+        RecoveryRequest order = new RecoverInput
         {
             View = 137_142_984,
             FinalView = 137_220_565,
@@ -134,7 +134,7 @@ public sealed class RecoverRunbookTests
     public void After_a_missed_deadline_the_times_still_count_from_the_reading()
     {
         using Written files = new();
-        RecoverOrder order = OrderOf(files, SomeSnapshot.Testnet with { ViewsLeft = 1_500, SecondsBehind = 21_600 });
+        RecoveryRequest order = OrderOf(files, SomeSnapshot.Testnet with { ViewsLeft = 1_500, SecondsBehind = 21_600 });
         Deadlines deadlines = new(order, CruiseControlConfig.Default, 1 / 7.0);
         Assert.That(order.IsMissed);
         Assert.That(deadlines.Earliest(order.At.LastToSubmit) - order.Asked,
@@ -183,7 +183,7 @@ public sealed class RecoverRunbookTests
     public void Arguments_that_break_a_rule_are_not_printed(ulong shifted, ulong staking, string? rule)
     {
         using Written files = new();
-        RecoverOrder order = OrderOf(files, SomeSnapshot.Testnet);
+        RecoveryRequest order = OrderOf(files, SomeSnapshot.Testnet);
         RecoveryEpoch epoch =
             order.Recovery with { FirstView = order.Recovery.FirstView + shifted, StakingViews = staking };
         if (rule is null) Assert.That(RecoveryRules.Violation(order.At, epoch), Is.Null);

@@ -48,7 +48,7 @@ public sealed class DiffTests
     }
 
     [Test]
-    public void Figures_that_differ_have_both_values() => Assert.That(ChangedFigure.Between(
+    public void Figures_that_differ_have_both_values() => Assert.That(ChangedRecordField.Between(
         """{"build":"a","metrics":{"same":1,"other":2,"gone":3},"finality":{"perMillisecond":[1,2,3]}}""",
         """{"build":"b","metrics":{"same":1,"other":4,"new":5},"finality":{"perMillisecond":[1,5,6]}}"""u8.ToArray(),
         _ => true).Select(figure => figure.ToString()), Is.EqualTo([
@@ -58,7 +58,7 @@ public sealed class DiffTests
 
     [Test]
     public void A_field_that_the_older_build_lacks_is_no_difference_but_a_new_halt_is() => Assert.That(
-        ChangedFigure.KnownToBoth("""{"metrics":{"same":1},"starts":[{"at":1},{"at":2}]}""",
+        ChangedRecordField.KnownToBoth("""{"metrics":{"same":1},"starts":[{"at":1},{"at":2}]}""",
             """
             {"metrics":{"same":1,"new":5},"starts":[{"at":1,"by":7},{"at":3}],"latency_ms":[1],"haltedSince_ns":9}
             """u8.ToArray()).Select(figure => figure.Name), Is.EqualTo(["starts[1].at", "haltedSince_ns"]));
@@ -67,7 +67,7 @@ public sealed class DiffTests
     public void The_folder_of_a_native_program_is_that_program()
     {
         using Written files = new Written().With("flowsim", "");
-        Assert.That(OlderProgram.At(Path.GetDirectoryName(files.PathOf("flowsim"))!).Path,
+        Assert.That(OlderBuild.At(Path.GetDirectoryName(files.PathOf("flowsim"))!).Path,
             Is.EqualTo(files.PathOf("flowsim")));
     }
 
@@ -76,13 +76,13 @@ public sealed class DiffTests
     {
         using Tiny tiny = new();
         PlannedRun run = Plan.Of(ScenarioFile.Load(tiny.Scenario))[0];
-        List<Waymark> course = [];
-        RunRecord? record = new Trail(run).Views(mark =>
+        List<DigestCheckpoint> course = [];
+        RunRecord? record = new CheckpointEmitter(run).Views(mark =>
         {
             course.Add(mark);
             return true;
         }, CancellationToken.None);
-        ViewStory story = new Trail(run).Within(new View(9), CancellationToken.None);
+        ViewStory story = new CheckpointEmitter(run).Within(new View(9), CancellationToken.None);
         Assert.That(course.Select(mark => mark.Name), Is.EqualTo([
             .. Enumerable.Range(2, course.Count - 1).Select(view => $"{view}"), "end"]));
         Assert.That(record!.Digest, Is.EqualTo(course[^1].Digest));

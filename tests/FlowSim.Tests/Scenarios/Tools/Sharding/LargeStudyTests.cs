@@ -25,7 +25,7 @@ public sealed class LargeStudyTests
         {
             IReadOnlyList<PlannedRun> own = [.. asked.Of(whole).Where((_, place) => Shard.NumberOf(place, 7) == 2)];
             Assert.That(new IndexedPlan(file, asked, true).Of(new Shard(2, 7)).SelectMany(runs => runs).Select(Name),
-                Is.EquivalentTo(own.Concat(OtherWorlds.Of(own, whole)).Select(Name)).And.Not.Empty);
+                Is.EquivalentTo(own.Concat(ScenarioVariants.Of(own, whole)).Select(Name)).And.Not.Empty);
         }
 
         using StringWriter exact = new(), sampled = new();

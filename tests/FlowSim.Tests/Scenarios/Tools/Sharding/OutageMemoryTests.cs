@@ -69,7 +69,7 @@ public sealed class OutageMemoryTests
     {
         private const int EarlyBacklog = 100;
 
-        private readonly World world;
+        private readonly EventLoop world;
         private Height finalized;
         private long unsealed;
         private Census? early;
@@ -78,7 +78,7 @@ public sealed class OutageMemoryTests
         public OutageProbe(RunSpec spec)
         {
             RunObserver observer = new(new RunKey("scenario", "set", spec.Seed), spec, 0);
-            world = new World(spec, [this, observer, .. OracleCatalogue.All(spec)], Seams.Default, new());
+            world = new EventLoop(spec, [this, observer, .. OracleCatalogue.All(spec)], TestHooks.Default, new());
         }
 
         public (Census Early, Census Peak) Run()

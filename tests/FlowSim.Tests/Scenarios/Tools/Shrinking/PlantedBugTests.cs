@@ -9,7 +9,7 @@ namespace FlowSim.Tests.Shrinking;
 public sealed class PlantedBugTests
 {
     /// <summary>Leaders leave out the certificate for the view that was lost.</summary>
-    private static readonly Seams Silent = Plant.Everywhere((_, effect, into) =>
+    private static readonly TestHooks Silent = Plant.Everywhere((_, effect, into) =>
     {
         if (effect is { Kind: EffectKind.Publish, Payload: Message.Proposal whole })
             into.Publish(whole with { LastViewTc = null }, effect.At);
@@ -76,7 +76,7 @@ public sealed class PlantedBugTests
         Assert.That(Plan.Of(ScenarioFile.Load(tiny.PathOf("small.yaml"))), Has.Count.EqualTo(1));
     }
 
-    private static (int Code, string Output) Shrink(Tiny tiny, CancellationToken cancel, Seams planted)
+    private static (int Code, string Output) Shrink(Tiny tiny, CancellationToken cancel, TestHooks planted)
     {
         PlannedRun run = Plan.Of(ScenarioFile.Load(tiny.Scenario))[1];
         using StringWriter output = new();

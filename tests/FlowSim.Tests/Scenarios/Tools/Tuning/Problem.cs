@@ -12,7 +12,7 @@ internal sealed class Problem
     private const double Lure = 3;
     private const double Harm = 80;
 
-    private readonly Luck luck;
+    private readonly KeyedRandom luck;
     private readonly int[] best;
     private readonly double[][] weights;
     private readonly int harmful;
@@ -21,12 +21,12 @@ internal sealed class Problem
     /// <param name="levels">How many levels each parameter has.</param>
     public Problem(ulong seed, IReadOnlyList<int> levels)
     {
-        luck = new Luck(seed);
+        luck = new KeyedRandom(seed);
         int[] Drawn(string what) => [.. levels.Select((count, i) =>
-            (int)Luck.Below(luck.For(what).Draw((ulong)i), count))];
+            (int)KeyedRandom.Below(luck.For(what).Draw((ulong)i), count))];
         Space = new Space(levels, new Point(Drawn("home")), _ => true);
         best = Drawn("best");
-        harmful = (int)Luck.Below(luck.For("harmful").Draw(0), levels.Count);
+        harmful = (int)KeyedRandom.Below(luck.For("harmful").Draw(0), levels.Count);
         best[harmful] = Math.Max(best[harmful], 3);
         weights = [.. Enumerable.Range(0, 2).Select(aim =>
         {
@@ -72,7 +72,7 @@ internal sealed class Problem
     }).Sum();
 
     /// <summary>About normal, with a deviation of 1.</summary>
-    private static double Noise(Luck.Purpose luck, ulong seed) =>
+    private static double Noise(KeyedRandom.Purpose luck, ulong seed) =>
         Enumerable.Range(0, 12).Sum(i => Part(luck.Draw(seed, (ulong)i))) - 6;
 
     private static double Part(ulong draw) => (draw >> 11) * (1.0 / (1UL << 53));

@@ -1,0 +1,172 @@
+using FlowSim.Access;
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Clusters;
+using FlowSim.Faults;
+using FlowSim.HotStuff;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Causes;
+
+/// <summary>Records what keeps transactions from reaching blocks: access nodes, refusals and clusters.</summary>
+internal sealed class CollectionBlockers(
+    RunSpec spec, NodeConditions nodes, FinalityBlockers chain, List<Disruption> found)
+{
+    /// <summary>The keys of <see cref="open"/> that are no cluster's index.</summary>
+    private const int AllClients = -1, SomeClients = -2;
+
+    private readonly SortedDictionary<int, Disruption> open = [];
+
+    /// <summary>The period since which nodes have refused every transaction; null for none.</summary>
+    private Disruption? refusals;
+
+    private SimTime lastRefusal;
+    private ulong epoch;
+
+    /// <summary>When a node's availability may change next.</summary>
+    public SimTime Due { get; private set; } = spec.Pipeline is null ? SimTime.Never : SimTime.Zero;
+
+    public ClusterPlan Plan => field ??= spec.PlanClusters();
+
+    private NodeId[] Consensus => field ??= [.. Founders(Role.Consensus)];
+
+    private NodeId[] Collectors => field ??= [.. Founders(Role.Collection)];
+
+    /// <summary>The access nodes that clients call.</summary>
+    private NodeId[] Called => field ??= [.. Founders(Role.Access)];
+
+    /// <summary>The periods in which clients call.</summary>
+    private Window[] Calling => field ??=
+        [.. spec.Pipeline!.Workload.Periods().Where(one => one.CallsPerThousandSeconds > 0).Select(one => one.During)];
+
+    /// <summary>Whether one of the epoch's clusters has too many absent members, or is cut off.</summary>
+    public bool HoldsUp(int cluster) => open.ContainsKey(cluster);
+
+    public void On(int node, Notice notice, SimTime at)
+    {
+        if (notice is Notice.Started or Notice.Stopped && spec.Pipeline is not null
+            && spec.Nodes[node].Role is Role.Collection or Role.Access) Due = at;
+    }
+
+    public void Submitted(Transaction transaction, SimTime at)
+    {
+        if (RefusalOf(transaction) is not { } refusal)
+        {
+            if (refusals is not null) EndRefusals(at, at);
+            return;
+        }
+
+        lastRefusal = at;
+        refusals ??= Begun(StalledStage.Collection, at, Of(refusal, []));
+    }
+
+    public void Finalized(Block block, SimTime at)
+    {
+        if (spec.Pipeline is null) return;
+        ulong now = block.State?.EpochCounter ?? (ulong)Plan.EpochOf(block);
+        if (now != epoch) (epoch, Due) = (now, at);
+    }
+
+    public void Sample(SimTime at)
+    {
+        List<NodeId> reachable = [];
+        foreach ((int index, IReadOnlyList<NodeId> members) in
+            (chain.Final.State?.Clusters ?? Plan.Table[Plan.EpochOf(chain.Final)].Clusters).Index())
+        {
+            Blocker? obstacle = OfCluster(members, at);
+            if (obstacle is null) reachable.AddRange(members);
+            Set(index, StalledStage.Collection, at, obstacle is null ? null : obstacle with { Index = index });
+        }
+
+        var absent = Absent(Calling.Any(during => during.Contains(at)) ? Called : [], reachable, at);
+        Blocker? access = absent.Count > 0 ? Of(StallCause.UnavailableAccessNodes, absent) : null;
+        Set(AllClients, StalledStage.Collection, at, absent.Count == Called.Length ? access : null);
+        Set(SomeClients, StalledStage.Clients, at, absent.Count < Called.Length ? access : null);
+        Due = spec.LinkFaults.Select(fault => fault.During).Concat(spec.NodeFaults.Select(fault => fault.During))
+            .Concat(Calling).Select(during => during.From > at ? during.From : during.Until).Where(edge => edge > at)
+            .Append(SimTime.Never).Min();
+    }
+
+    public void End(SimTime at)
+    {
+        foreach (Disruption lasting in open.Values) Add(lasting, at, null);
+        if (refusals is not null) EndRefusals(at, null);
+    }
+
+    /// <summary>Why access nodes, or else collection nodes, refuse a transaction; null if they accept it.</summary>
+    private StallCause? RefusalOf(Transaction transaction) => (
+        spec.Pipeline!.Access.RefusalOf(transaction, chain.Final.Height), IngestRefusalOf(transaction)) switch
+    {
+        (null, null) => null,
+        (AccessRefusal.Size, _) => StallCause.AccessSizeLimit,
+        (AccessRefusal.Gas, _) => StallCause.AccessGasLimit,
+        (null, IngestRefusal.Size) => StallCause.TransactionSizeLimit,
+        (null, IngestRefusal.Gas) => StallCause.TransactionGasLimit,
+        _ => StallCause.ExpiredTransactions,
+    };
+
+    /// <summary>Why collection nodes refuse a transaction; null if any accepts it.</summary>
+    private IngestRefusal? IngestRefusalOf(Transaction transaction)
+    {
+        if (spec.Pipeline!.OfNodes.Count == 0)
+            return IngestRules.RefusalOf(spec.Pipeline.Clusters, transaction, chain.Final.Height);
+        IngestRefusal? refusal = null;
+        foreach (NodeId node in Collectors)
+        {
+            refusal = IngestRules.RefusalOf(nodes.SwitchesOf(node.Index).Clusters, transaction, chain.Final.Height);
+            if (refusal is null) break;
+        }
+
+        return refusal;
+    }
+
+    private IEnumerable<NodeId> Founders(Role role) => spec.Nodes.Index()
+        .Where(node => node.Item.Role == role && node.Item.FirstEpoch == 0).Select(node => new NodeId(node.Index));
+
+    private Blocker? OfCluster(IReadOnlyList<NodeId> members, SimTime at)
+    {
+        var cluster = Committee.OfCluster(spec.Nodes, members);
+        var missing = nodes.Missing(cluster, at, node => nodes.Absence(node, at));
+        if (!NodeConditions.HasQuorum(cluster, missing.Keys)) return Of(StallCause.LostClusterQuorum, missing);
+        missing = Absent(members, Consensus, at);
+        return missing.Count == members.Count ? Of(StallCause.UnreachableCluster, missing) : null;
+    }
+
+    private SortedDictionary<int, NodeStallState> Absent(
+        IEnumerable<NodeId> some, IReadOnlyList<NodeId> peers, SimTime at)
+        => NodeConditions.Involved(some.Select(node => node.Index), node => nodes.Absence(node, at, peers));
+
+    private Blocker Of(StallCause cause, SortedDictionary<int, NodeStallState> involved) =>
+        new(cause, chain.Final.Height.Next.Value, nodes.Named(involved));
+
+    private Disruption Begun(StalledStage of, SimTime at, Blocker obstacle) =>
+        new(of, new Outage(at, null), chain.View.Value, obstacle, default);
+
+    /// <summary>Continues a disruption while its cause stays, and one of the nodes that it names.</summary>
+    private void Set(int key, StalledStage of, SimTime at, Blocker? obstacle)
+    {
+        if (open.TryGetValue(key, out Disruption? before) && (before.Obstacle.Cause != obstacle?.Cause
+            || (key is SomeClients && !obstacle.Nodes.Intersect(before.Obstacle.Nodes).Any())))
+        {
+            open.Remove(key);
+            Add(before, at, at);
+        }
+
+        if (obstacle is not null) open.TryAdd(key, Begun(of, at, obstacle));
+    }
+
+    /// <summary>One refusal before a long gap in the load shows no period of refusals.</summary>
+    private void EndRefusals(SimTime at, SimTime? until)
+    {
+        if (lastRefusal - refusals!.During.From > StageProgress.Tolerance) Add(refusals, at, until);
+        refusals = null;
+    }
+
+    /// <remarks>Under time compression, an access node's downtime of a few seconds can stand for a long one.</remarks>
+    private void Add(Disruption one, SimTime at, SimTime? until)
+    {
+        SimDuration held = at - one.During.From;
+        if (held > (one.Obstacle.Cause is StallCause.UnavailableAccessNodes ? StallTracker.Onset : StageProgress.Tolerance))
+            found.Add(one with { During = one.During with { Until = until }, Held = held });
+    }
+}

@@ -1,0 +1,140 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.HotStuff;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Causes;
+
+/// <summary>Finds what keeps a committee from finalizing its next block, on the main chain or in a cluster.</summary>
+/// <param name="timeout">The timeout of the first view.</param>
+internal abstract class ConsensusBlockers(
+    RunSpec spec, NodeConditions nodes, ShortTimeouts shortTimeouts, View first, SimDuration timeout)
+{
+    private readonly SortedDictionary<int, NodeStallState> failedLeaders = [];
+    private SimTime enteredAt;
+    private SimDuration grownTimeout;
+
+    /// <summary>Whether a view has ended by a TC since the last finalization.</summary>
+    private bool hasTimedOut;
+
+    /// <summary>The last view that was seen to wait for an unavailable leader.</summary>
+    private View? leaderless;
+
+    /// <summary>The newest view that any node entered.</summary>
+    public View View { get; private set; } = first;
+
+    protected NodeConditions Nodes => nodes;
+
+    /// <summary>The nodes that have rejected proposals since the last finalization.</summary>
+    protected Dictionary<int, NodeStallState> Dissenters { get; } = [];
+
+    /// <summary>Whether a proposal since the last finalization was too large to publish.</summary>
+    protected bool IsOversized { get; set; }
+
+    /// <summary>The role of the committee's members.</summary>
+    protected abstract Role Members { get; }
+
+    private StallCause LostQuorum => Members is Role.Consensus ? StallCause.LostQuorum : StallCause.LostClusterQuorum;
+
+    public void Enter(Notice.EnteredView entered, SimTime at)
+    {
+        if (entered.View > View && entered.ByTc)
+        {
+            hasTimedOut = true;
+            shortTimeouts.TimedOut(View, timeout, at, [ReadyLeaderOf(View, at), ReadyLeaderOf(View.Next, at)]);
+        }
+
+        if (entered.View > View) (View, enteredAt, timeout) = (entered.View, at, entered.Timeout);
+        else if (entered.Timeout > timeout && entered.View == View) timeout = entered.Timeout;
+    }
+
+    /// <summary>Why a node takes no part; null if it does.</summary>
+    public abstract NodeStallState? Absence(int node, SimTime at);
+
+    /// <summary>Why a running member lacks the blocks to propose and vote; null if it has them.</summary>
+    protected abstract NodeStallState? Lag(int node, SimTime at);
+
+    protected abstract NodeId? LeaderOf(View view);
+
+    /// <summary>Whether a timeout exceeds every minimum that a member may have.</summary>
+    protected abstract bool HasGrown(SimDuration length);
+
+    protected abstract Blocker Of(StallCause cause, SortedDictionary<int, NodeStallState> involved);
+
+    /// <summary>Forgets the evidence, as a block was finalized.</summary>
+    protected void Advance()
+    {
+        (IsOversized, hasTimedOut, grownTimeout) = (false, false, SimDuration.Zero);
+        Dissenters.Clear();
+        failedLeaders.Clear();
+        shortTimeouts.Clear();
+    }
+
+    protected void Started(int node, bool isRestart, SimTime at)
+    {
+        if (isRestart) shortTimeouts.Restarted(node, at);
+        Dissenters.Remove(node);
+    }
+
+    /// <summary>Why no quorum receives and accepts proposals; null if one does.</summary>
+    protected Blocker? OfProposals(Committee committee, SimTime at)
+    {
+        var missing = nodes.Missing(committee, at, node => Absence(node, at));
+        if (!NodeConditions.HasQuorum(committee, missing.Keys)) return Of(LostQuorum, missing);
+        if (IsOversized) return Of(StallCause.OversizedProposal, []);
+        var silent = nodes.Missing(committee, at, node => Absence(node, at) ?? Dissent(node));
+        return NodeConditions.HasQuorum(committee, silent.Keys) ? null : OfMembers(LostQuorum, silent, at);
+    }
+
+    /// <summary>Why views fail although a quorum receives and accepts proposals.</summary>
+    protected Blocker OfViews(Committee committee, SimTime at)
+    {
+        var unready = nodes.Missing(committee, at, node => Unreadiness(node, at));
+        if (!NodeConditions.HasQuorum(committee, unready.Keys)) return OfMembers(LostQuorum, unready, at);
+
+        int[] members = [.. committee.Members.ToArray().Select(member => member.Index)];
+        // On a bad network, even the timeout objects may not arrive to form a TC.
+        StallCause cause = hasTimedOut || at > enteredAt + timeout ? StallCause.TimedOutViews : StallCause.LongViews;
+        Blocker failing = nodes.Formats.Explain(Of(cause, []), at, members, Members, Role.Consensus);
+        if (failing.Cause == cause && Dissenters.Count == 0 && shortTimeouts.AreEvident(View, at))
+            return Of(StallCause.ShortTimeout, []);
+        if (spec.Liars.Any(liar => members.Any(liar.Nodes.Contains)))
+            failing = failing with { Faults = failing.Faults | FaultKinds.ByzantineNodes };
+        return OfLeaders(at, unready) ?? failing;
+    }
+
+    /// <summary>Members that lack blocks may only be unable to read them. In a cluster, that includes those that reject
+    /// proposals, as they do not know the reference blocks.</summary>
+    private Blocker OfMembers(StallCause cause, SortedDictionary<int, NodeStallState> involved, SimTime at)
+    {
+        int[] lagging = [.. involved.Where(one => LacksBlocks(one.Value)).Select(one => one.Key)];
+        return nodes.Formats.Explain(Of(cause, involved), at, lagging, Members, Role.Consensus);
+
+        bool LacksBlocks(NodeStallState how) => how is NodeStallState.CatchingUp or NodeStallState.BehindCluster
+            || (how is NodeStallState.RejectsProposals && Members is Role.Collection);
+    }
+
+    private NodeStallState? Unreadiness(int node, SimTime at) => Absence(node, at) ?? Lag(node, at);
+
+    private NodeId? ReadyLeaderOf(View view, SimTime at) =>
+        LeaderOf(view) is { } leader && Unreadiness(leader.Index, at) is null ? leader : null;
+
+    private NodeStallState? Dissent(int node) => Dissenters.TryGetValue(node, out NodeStallState how) ? how
+        : spec.Liars.Any(liar => liar.WithholdsVotes && liar.Nodes.Contains(node)) ? NodeStallState.WithholdsVotes
+        : null;
+
+    /// <summary>A view needs its own leader, who proposes, and the next one, who collects the votes.</summary>
+    private Blocker? OfLeaders(SimTime at, SortedDictionary<int, NodeStallState> missing)
+    {
+        foreach (View view in (View[])[View, View.Next])
+        {
+            if (LeaderOf(view) is { } leader && missing.TryGetValue(leader.Index, out NodeStallState why))
+                (failedLeaders[leader.Index], leaderless) = (why, View);
+        }
+
+        // A view that outlasts its timeout waits for something other than a leader.
+        if (leaderless != View || at > enteredAt + timeout + StallTracker.Onset) return null;
+        if (HasGrown(timeout)) grownTimeout = SimDuration.Max(grownTimeout, timeout);
+        Blocker found = OfMembers(StallCause.UnavailableLeaders, failedLeaders, at);
+        return found.Cause is StallCause.UnavailableLeaders ? found with { Timeout = grownTimeout } : found;
+    }
+}

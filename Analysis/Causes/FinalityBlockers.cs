@@ -1,0 +1,94 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.HotStuff;
+using FlowSim.Oracles;
+using FlowSim.ProtocolState;
+
+namespace FlowSim.Analysis.Causes;
+
+/// <summary>Finds what keeps the consensus committee from finalizing its next block.</summary>
+internal sealed class FinalityBlockers(
+    NodeDirectory directory, NodeConditions nodes, BeaconKeyWatch keys, TimelineRecorder recorder)
+    : ConsensusBlockers(directory.Spec, nodes, ShortTimeouts.OfMainChain(directory.Spec), directory.FirstView,
+        directory.Spec.Parameters.Pacemaker.MinTimeout)
+{
+    /// <summary>The network's finalized height at each node's last restart.</summary>
+    private readonly Dictionary<int, Height> restarts = [];
+
+    /// <summary>The highest block that any node finalized.</summary>
+    public Block Final { get; private set; } = directory.Root;
+
+    protected override Role Members => Role.Consensus;
+
+    public void Finalized(Block block)
+    {
+        Final = block;
+        Advance();
+    }
+
+    public void On(int node, Notice notice, SimTime at)
+    {
+        switch (notice)
+        {
+            case Notice.StateMismatch:
+            case Notice.Rejected { Reason: RejectReason.WrongLeader or RejectReason.InvalidPayload }:
+                Dissenters[node] = NodeStallState.RejectsProposals;
+                break;
+            case Notice.Started started:
+                if (started.IsRestart) restarts[node] = Final.Height;
+                Started(node, started.IsRestart, at);
+                break;
+            case Notice.Oversized { Kind: MessageKind.Proposal }:
+                IsOversized = true;
+                break;
+        }
+    }
+
+    /// <summary>The obstacle at a time.</summary>
+    /// <param name="fork">The unresolved execution fork; null for none.</param>
+    public Blocker At(SimTime at, Blocker? fork)
+    {
+        if (directory.CommitteeAt(View) is not { } committee) return Of(StallCause.NoCommittedEpoch, []);
+        if (fork is not null && IsStoppedByFork(committee, at)) return fork;
+        return OfProposals(committee, at) ?? OfBeacon(committee, at) ?? OfViews(committee, at);
+    }
+
+    public override NodeStallState? Absence(int node, SimTime at) =>
+        Final.State is KeyValueSnapshot state && state.Epochs.Current.HasEjected(new NodeId(node))
+            ? NodeStallState.Ejected
+            : Nodes.Absence(node, at);
+
+    public bool HasFinalized(int node, Height height) => recorder.HasFinalized(node, height);
+
+    /// <summary>A restarted node can neither propose nor vote until it has fetched the blocks that it missed.</summary>
+    protected override NodeStallState? Lag(int node, SimTime at) =>
+        restarts.TryGetValue(node, out Height missed) && !HasFinalized(node, missed) ? NodeStallState.CatchingUp : null;
+
+    protected override NodeId? LeaderOf(View view) => directory.LeaderOf(view);
+
+    protected override bool HasGrown(SimDuration length) => directory.Spec.ImageParameters
+        .Concat(directory.Spec.AgreedParameters).Append(directory.Spec.Parameters)
+        .All(one => length > one.Pacemaker.MinTimeout);
+
+    protected override Blocker Of(StallCause cause, SortedDictionary<int, NodeStallState> involved) =>
+        new(cause, Final.Height.Next.Value, Nodes.Named(involved));
+
+    /// <summary>A fork stops finalization before the quorum is lost, because each leader exits instead of proposing.
+    /// </summary>
+    private bool IsStoppedByFork(Committee committee, SimTime at)
+    {
+        var missing = Nodes.Missing(committee, at, node => Absence(node, at));
+        return missing.ContainsValue(NodeStallState.SawFork) && NodeConditions.HasQuorum(committee,
+            missing.Where(one => one.Value is not NodeStallState.SawFork).Select(one => one.Key));
+    }
+
+    private Blocker? OfBeacon(Committee committee, SimTime at)
+    {
+        var keyless = Nodes.Missing(committee, at, node => Absence(node, at)
+            ?? (committee.HasBeaconKey(committee.IndexOf(new NodeId(node))) && keys.HasKey(node, View, at)
+                ? null
+                : NodeStallState.NoBeaconKey));
+        return committee.Size - keyless.Count < committee.BeaconSharesNeeded
+            ? Of(StallCause.MissingBeaconKeys, keyless)
+            : null;
+    }
+}

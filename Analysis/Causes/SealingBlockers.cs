@@ -1,0 +1,181 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Pipeline;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Causes;
+
+/// <summary>Finds the stage at which the lowest unsealed block waits: execution, receipts, verification or the seal.
+/// </summary>
+internal sealed class SealingBlockers(
+    RunSpec spec, NodeConditions nodes, UnsealedWork work, WorkerConditions workers, FinalityBlockers chain)
+{
+    /// <summary>The consensus nodes that hold evidence of an execution fork.</summary>
+    private readonly HashSet<int> witnesses = [];
+
+    /// <summary>The verifiers for whose restart a drain waits.</summary>
+    private readonly SortedDictionary<int, NodeStallState> awaited = [];
+
+    private readonly ExecutionBlockers execution = new(spec, nodes, work, workers, chain);
+    private readonly ApprovalNeeds needs = new(spec);
+    private SimTime windowEnd;
+    private Blocker? fork;
+
+    /// <summary>The execution fork of which a consensus node holds evidence; null for none.</summary>
+    public Blocker? Fork => witnesses.Count > 0 ? fork : null;
+
+    private int RequiredExecutors => spec.Pipeline!.Sealing.RequiredExecutors;
+
+    private ChunkAssignments Assignments =>
+        field ??= new ChunkAssignments(workers.Roster, spec.Pipeline!.Verification.PerChunk);
+
+    public void Finalized(Block block, SimTime at)
+    {
+        if (block.Payload is not Payload.Main payload) return;
+        needs.Finalized(block.Height, at);
+        work.Finalized(block, payload.LastSeal);
+    }
+
+    public void Worked(int node, BlockId block, Notice notice, SimTime at)
+    {
+        if (work.TryAdd(node, block, notice, at)) workers.Worked(node);
+    }
+
+    public void On(int node, Notice notice, SimTime at)
+    {
+        needs.On(node, notice, at);
+        work.On(node, notice, at);
+        workers.On(node, notice);
+        switch (notice)
+        {
+            case Notice.ChunkFault fault:
+                Worked(node, fault.BlockId, fault, at);
+                break;
+            case Notice.Installed:
+                awaited.Remove(node);
+                break;
+            case Notice.Draining { Step: DrainStep.Sealed or DrainStep.SealOverdue }:
+                AwaitVerifiers(spec.Upgrade!, at);
+                break;
+            case Notice.Draining { Step: DrainStep.VerifiersDown or DrainStep.VerifierOverdue }:
+                awaited.Clear();
+                break;
+            case Notice.ExecutionFork found:
+                if (witnesses.Count == 0) fork = ForkBetween(found.Seal.Result, found.Other.Result);
+                witnesses.Add(node);
+                break;
+            case Notice.Mended { What: Remedy.ClearForkEvidence } or Notice.Restored:
+                witnesses.Remove(node);
+                break;
+            case Notice.Sporked:
+                witnesses.Clear();
+                break;
+        }
+    }
+
+    /// <param name="backlog">The obstacle of execution, if it is too slow.</param>
+    public Blocker At(SimTime at, Blocker? backlog)
+    {
+        if (Fork is { } known) return known;
+        if (work.Lowest is not { } block) return Waiting(StallCause.NotExecuted, []);
+        if (OverdueDrain(block, at) is { } overdue) return overdue;
+
+        Blocker found = AtFurthestStage(block, at);
+        return found.Cause is StallCause.NotExecuted && backlog is not null ? Waiting(backlog.Cause, []) : found;
+    }
+
+    /// <summary>Why no node executes the block after a height; null if none is finalized.</summary>
+    public Blocker? OfExecution(SimTime at, Height executed) =>
+        work.FirstAbove(executed) is { } block ? OverdueDrain(block, at) ?? execution.At(at, block, []) : null;
+
+    /// <summary>Whether an obstacle is a drain's stop of execution, within its planned window.</summary>
+    public bool IsPlanned(Blocker found, SimTime at) =>
+        found.Cause is StallCause.TooFewExecutionNodes && awaited.Count > 0 && at <= windowEnd;
+
+    private Blocker? OverdueDrain(Block block, SimTime at) =>
+        awaited.Count > 0 && at > windowEnd && block.Height >= workers.DrainsAt
+            ? new Blocker(StallCause.LateVerifiers, block.Height.Value, nodes.Named(awaited))
+            : null;
+
+    private Blocker AtFurthestStage(Block block, SimTime at)
+    {
+        (ExecutionResult Result, int[] By)[] results =
+            [.. Candidates(block, at).OrderByDescending(one => one.By.Length)];
+        Blocker[] executed = [.. results.Where(one => one.By.Length >= RequiredExecutors)
+            .Select(one => AfterExecution(one.Result, one.By, at))];
+        if (executed is []) return execution.At(at, block, results is [var best, ..] ? best.By : []);
+        // One result suffices, so the block waits for one that nothing blocks.
+        return Array.Find(executed, one => one.Cause.Has(CauseTrait.Residual)) ?? executed[0];
+    }
+
+    /// <summary>The results that a node still has and that can be sealed, with the nodes whose receipts count.
+    /// </summary>
+    /// <remarks>A receipt in a block counts for good. Any other needs a node that can send it again.</remarks>
+    private IEnumerable<(ExecutionResult Result, int[] By)> Candidates(Block block, SimTime at) =>
+        from node in workers.Roster.Of(Role.Execution, block.State)
+        let own = workers.ResultOf(node.Index, block.Id)
+        where own is not null && work.ExtendsSealed(own)
+        group (Node: node.Index, Result: own!) by own!.Id into same
+        let result = same.First().Result
+        let available = same.Select(one => one.Node).Where(node => workers.Absence(node, at) is null)
+        let included = work.Executors(result).Where(node => work.Including(result, node) is not null)
+        select (result, available.Union(included).ToArray());
+
+    private Blocker AfterExecution(ExecutionResult result, int[] executors, SimTime at)
+    {
+        Blocker? receipts = MissingReceipts(result, executors, at);
+        if (work.Including(result) is not { } including) return receipts!;
+        if (!Assignments.ArePossible(result)) return Waiting(StallCause.NotVerified, []);
+
+        int[] idle = work.IdleLeaders(), leaders = idle is [] ? [chain.Final.Proposer.Index] : idle;
+        ApprovalBlockers approvals =
+            new(spec, nodes, work, workers, result, executors, leaders, needs.Fewest(idle, including), at);
+        Blocker? unverified = Assignments.Verifiers(including.Id, result)
+            .Select((verifiers, chunk) => approvals.Unverified(chunk, verifiers, including.Height))
+            .OfType<Blocker>().MinBy(found => found.Cause);
+        if (unverified is { Cause: not StallCause.NotVerified }) return unverified;
+        if ((DroppedApprovals(including, idle) ?? receipts ?? unverified) is { } earlier) return earlier;
+        if (approvals.Lost() is { } lost)
+            return nodes.Formats.Explain(lost, at, leaders, Role.Verification) with { Faults = FaultKinds.None };
+        Blocker unsealed = Waiting(StallCause.SealNotIncluded, []);
+        return nodes.Formats.Explain(unsealed, at, leaders, Role.Verification, Role.Consensus);
+    }
+
+    private Blocker? MissingReceipts(ExecutionResult result, int[] executors, SimTime at)
+    {
+        int[] unheard = Array.FindAll(executors, node => work.Including(result, node) is null);
+        int spare = executors.Length - RequiredExecutors;
+        if (unheard.Length <= spare) return null;
+        var silent = NodeConditions.Involved(unheard, workers.Silence);
+        if (silent.Count > spare) return Waiting(StallCause.TooFewExecutionNodes, nodes.Named(silent));
+        return nodes.Formats.Explain(Waiting(StallCause.ReceiptsNotIncluded, []), at, unheard, Role.Consensus);
+    }
+
+    private Blocker? DroppedApprovals(Block including, int[] leaders)
+    {
+        if (spec.LiveChanges.Count == 0 || leaders is []) return null;
+        var dropping = NodeConditions.Involved(workers.Roster.Of(Role.Consensus).Select(node => node.Index),
+            node => needs.HasDropped(node, including) ? NodeStallState.DropsApprovals : null);
+        return leaders.All(dropping.ContainsKey) ? Waiting(StallCause.DroppedApprovals, nodes.Named(dropping)) : null;
+    }
+
+    private void AwaitVerifiers(Upgrades.UpgradeSpec upgrade, SimTime at)
+    {
+        windowEnd = at + upgrade.Drain!.Window;
+        string[] old = [.. upgrade.Images.Where(one => !one.Meets(upgrade.Drain.Boundary.Version))
+            .Select(one => one.Name)];
+        foreach (NodeId node in workers.Roster.Of(Role.Verification))
+        {
+            if (old.Contains(nodes.ImageOf(node.Index)))
+                awaited[node.Index] = NodeStallState.Outdated;
+        }
+    }
+
+    private Blocker ForkBetween(ExecutionResult one, ExecutionResult other) =>
+        new(StallCause.ExecutionFork, one.Height.Value,
+        [
+            .. work.Named(work.Executors(one), one.BlockId, NodeStallState.Result, one),
+            .. work.Named(work.Executors(other), other.BlockId, NodeStallState.OtherResult, other),
+        ]);
+
+    private Blocker Waiting(StallCause cause, InvolvedNode[] involved) => new(cause, work.Sealed.Next.Value, involved);
+}

@@ -1,0 +1,281 @@
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Oracles;
+using FlowSim.ProtocolState;
+using FlowSim.Specs;
+using Kind = FlowSim.Analysis.Measures.TimelineEventKind;
+
+namespace FlowSim.Analysis.Causes;
+
+/// <summary>Records a run's <see cref="RecordedTimeline"/>.</summary>
+/// <remarks><see cref="CauseObserver"/> feeds it, so that frequent notices are dispatched only once for both.</remarks>
+internal sealed class TimelineRecorder
+{
+    /// <summary>A node falls behind at flow-go's sync tolerance, and has caught up at half of that.</summary>
+    public const long Far = (long)StartRecorder.Near, Close = Far / 2;
+
+    private readonly RecordedTimeline timeline = new();
+    private readonly NodeDirectory directory;
+    private readonly RunSpec spec;
+    private readonly Progress[] nodes;
+    private readonly int[] executors;
+    private readonly Timeline.ContractRefusals? refusals;
+    private Block? final;
+    private bool hasEmergencySeal, hasUnapprovedSeal, hasIncorrectSeal;
+
+    /// <summary>No node can fall behind before this height is finalized.</summary>
+    private long nextScan;
+
+    public TimelineRecorder(NodeDirectory directory)
+    {
+        (this.directory, spec, nodes) = (directory, directory.Spec, new Progress[directory.Nodes]);
+        executors = [.. Enumerable.Range(0, nodes.Length)
+            .Where(node => spec.Pipeline is not null && spec.Nodes[node].Role is Role.Execution)];
+        if (spec.Protocol is { Governance.Count: > 0 }) refusals = new(spec.Protocol);
+        Array.Fill(nodes, new Progress { Membership = Kind.Member });
+        foreach (int node in executors) nodes[node].Executes = true;
+        PlannedMembers(0, SimTime.Zero);
+        timeline.Views.Add(SimTime.Zero, (long)directory.FirstView.Value);
+        // An observer must not put a question of its own to a user's leader rule.
+        timeline.Leaders.Add(SimTime.Zero, directory.Leaders is null ? LeaderOf(directory.FirstView) : -1);
+    }
+
+    /// <inheritdoc cref="RecordedTimeline.Executed"/>
+    public long ExecutedHeight => timeline.Executed.Last;
+
+    public bool HasFinalized(int node, Height height) => nodes[node].Finalized >= (long)height.Value;
+
+    public ChangeGaps? ChangeGaps => spec.LiveChanges.Count > 0 ? ChangeGaps.In(timeline) : null;
+
+    public byte[] Pack(SimTime end)
+    {
+        timeline.EndedAt = end;
+        return timeline.Pack();
+    }
+
+    /// <summary>The blocks by which a node's work trails the newest finalized block.</summary>
+    public long LagOf(int node) => timeline.Finalized.Last - nodes[node].Height;
+
+    public bool IsMember(int node) => nodes[node].Membership is Kind.Member;
+
+    /// <summary>When a node first had an event; null if it had none.</summary>
+    public SimTime? FindFirst(Kind kind, int node) =>
+        timeline.Events.Where(entry => entry.Kind == kind && entry.Node == node).Min(entry => (SimTime?)entry.At);
+
+    public bool HasSwitchover(SimTime at) =>
+        timeline.Events.Exists(entry => entry.Kind is Kind.Switchover && entry.At == at);
+
+    public void LacksKey(int node, ulong epoch, KeyLack why, SimTime at) =>
+        Add(at, Kind.Keyless, node, (long)epoch, new Height((ulong)why));
+
+    /// <summary>Handles the first entry into a view.</summary>
+    public void Entered(View view, SimTime at)
+    {
+        timeline.Views.Add(at, (long)view.Value);
+        timeline.Leaders.Add(at, LeaderOf(view));
+    }
+
+    /// <summary>Handles each node's finalization of a block.</summary>
+    public void Reached(int node, Height height, SimTime at)
+    {
+        ref Progress own = ref nodes[node];
+        bool mayChange = own.IsBehind || (long)height.Value < own.Finalized;
+        own.Finalized = (long)height.Value;
+        if (mayChange) Compare(node, at);
+    }
+
+    /// <summary>Handles the first finalization of a height.</summary>
+    public void Finalized(Block block, SimTime at)
+    {
+        timeline.Finalized.Add(at, (long)block.Height.Value);
+        if (block.Payload is Payload.Main main && (long)main.LastSeal.Height.Value != timeline.Sealed.Last)
+        {
+            timeline.Sealed.Add(at, (long)main.LastSeal.Height.Value);
+            hasEmergencySeal = hasEmergencySeal || AddFirst(main, one => one.IsEmergency, Kind.EmergencySeal, at);
+            if (!hasUnapprovedSeal && main.LastSeal.NeedsNoApprovals)
+                hasUnapprovedSeal = AddFirst(main, one => one.NeedsNoApprovals, Kind.UnapprovedSeal, at);
+            if (spec.Pipeline?.Deviations.Count > 0 && !hasIncorrectSeal)
+                hasIncorrectSeal = AddFirst(main, OriginalRules.IsIncorrect, Kind.IncorrectSeal, at);
+        }
+
+        foreach (string refusal in refusals?.In(block) ?? []) AddText(at, Kind.CallRejected, refusal, block.Height);
+        if (block.State is not KeyValueSnapshot state) PlannedEpoch(block, at);
+        else if (!ReferenceEquals(state, final?.State)) Changed(state, block.Height, at);
+        final = block;
+        if (timeline.Finalized.Last < nextScan) return;
+        nextScan = long.MaxValue;
+        for (int node = 0; node < nodes.Length; node++) Compare(node, at);
+    }
+
+    public void Executed(int node, Height height, SimTime at)
+    {
+        long reached = nodes[node].Executed = (long)height.Value;
+        nodes[node].MostExecuted = Math.Max(nodes[node].MostExecuted, reached);
+        nodes[node].Process?.Add(at, reached);
+        Compare(node, at);
+        if (reached <= timeline.Executed.Last) return;
+        long other = executors.Length == 1 ? reached : 0;
+        foreach (int one in executors) other = Math.Max(other, one == node ? 0 : nodes[one].MostExecuted);
+        if (other > timeline.Executed.Last) timeline.Executed.Add(at, Math.Min(reached, other));
+    }
+
+    public void On(int node, Notice notice, SimTime at)
+    {
+        switch (notice)
+        {
+            case Notice.Published { Block.Height.Value: var height }:
+                if ((long)height > timeline.Proposed.Last) timeline.Proposed.Add(at, (long)height);
+                return;
+            case Notice.ChunkFault:
+                if (!nodes[node].HasReportedFault) Add(at, Kind.ChunkFault, node);
+                nodes[node].HasReportedFault = true;
+                return;
+            case Notice.ProcedureNote note:
+                AddText(at, Kind.ProcedureNote, note.Text, new Height((ulong)note.Rollout));
+                return;
+            case Notice.ServiceEventJudged { Event: ServiceEvent.Activation asked } judged
+                when judged.Verdict == (byte)EventVerdict.InvalidActivationView:
+                string refusal = "the seal of governance's transaction comes too late for the safety threshold, so "
+                    + FormattableString.Invariant($"nodes ignore the activation at view {asked.ActiveView.Value}");
+                if (!timeline.Texts.Contains(refusal)) AddText(at, Kind.CallRejected, refusal, judged.Block.Height);
+                return;
+            case Notice.PausePlanned pause:
+                Add(at, Kind.PausePlanned, node, RecordedTimeline.ValueOf(pause), new Height((ulong)pause.Rollout));
+                return;
+            case Notice.Runs runs:
+                Reached(node, runs.Head, at);
+                if (nodes[node].Executes) timeline.Executions.Add(nodes[node].Process = new(node, runs.Image));
+                break;
+            case Notice.Bootstrapped { Head.Height: var head }:
+                nodes[node].Executed = (long)head.Value;
+                Reached(node, head, at);
+                break;
+            case Notice.Sporked spork:
+                timeline.Executed.Add(at, (long)spork.FirstExecuted.Value - 1);
+                foreach (int one in executors) nodes[one].MostExecuted = timeline.Executed.Last;
+                break;
+        }
+
+        if (LandmarkOf(notice) is var (kind, value, block)) Add(at, kind, node, value, block);
+    }
+
+    private static (Kind Kind, long Value, Height Block)? LandmarkOf(Notice notice) => notice switch
+    {
+        Notice.Started => (Kind.Started, 0, default),
+        Notice.Stopped => (Kind.Stopped, 0, default),
+        Notice.Ending { Cause: StopCause.Plan } => (Kind.Ending, 0, default),
+        Notice.Runs runs => (Kind.Runs, runs.Image, default),
+        Notice.Restored { Backup: not null } => (Kind.Restored, 0, default),
+        Notice.Bootstrapped => (Kind.Bootstrapped, 0, default),
+        Notice.NotInSnapshot => (Kind.NotInSnapshot, 0, default),
+        Notice.BeaconKeyMissing => (Kind.BeaconKeyMissing, 0, default),
+        Notice.StoppedAtBoundary stop => (Kind.StoppedAtBoundary, 0, stop.Boundary),
+        Notice.OutsideVersionRange stop => (Kind.OutsideVersionRange, stop.IsTooNew ? 1 : 0, stop.Height),
+        Notice.UnsupportedVersion stop => (Kind.UnsupportedVersion, (long)stop.Version, default),
+        Notice.ChunkCrashed crash => (Kind.ChunkCrashed, 0, crash.Height),
+        Notice.Diverged found => (Kind.Diverged, 0, found.Sealed.Height),
+        Notice.ExecutionFork fork => (Kind.ExecutionFork, 0, fork.Seal.Height),
+        Notice.RefusedToStart => (Kind.RefusedToStart, 0, default),
+        Notice.IncidentNoticed => (Kind.IncidentNoticed, 0, default),
+        Notice.Diagnosed found => (Kind.Diagnosed, (long)found.Cause, default),
+        Notice.Mended mended => (Kind.Mended, (long)mended.What, default),
+        Notice.OperatorReturned => (Kind.OperatorReturned, 0, default),
+        Notice.CalledOff => (Kind.CalledOff, 0, default),
+        Notice.Sporked spork => (Kind.Sporked, 0, spork.Root.Height),
+        Notice.Skipped skipped => (Kind.Skipped, (long)skipped.Reason, default),
+        Notice.WaveReviewed { GoesOn: false } wave => (Kind.WaveReviewed, wave.Wave, default),
+        Notice.ConfigSet set => (Kind.ConfigSet, RecordedTimeline.ValueOf(set), new Height((ulong)set.Change)),
+        Notice.Draining drain => (Kind.Draining, (long)drain.Step, drain.Boundary),
+        Notice.ProcedureReached one => (Kind.ProcedureReached, (long)one.Stage, new Height((ulong)one.Rollout)),
+        _ => null,
+    };
+
+    private int LeaderOf(View view) => directory.LeaderOf(view)?.Index ?? -1;
+
+    private void Add(SimTime at, Kind kind, int node = 0, long value = 0, Height block = default) =>
+        timeline.Events.Add(new TimelineEvent(at, kind, node, value, block.Value));
+
+    private void AddText(SimTime at, Kind kind, string text, Height block)
+    {
+        Add(at, kind, value: timeline.Texts.Count, block: block);
+        timeline.Texts.Add(text);
+    }
+
+    private bool AddFirst(Payload.Main payload, Func<Seal, bool> isWanted, Kind kind, SimTime at)
+    {
+        if (payload.Seals.FirstOrDefault(isWanted) is not { } seal) return false;
+        Add(at, kind, block: seal.Height);
+        return true;
+    }
+
+    /// <summary>Compares a node's height with the network's.</summary>
+    private void Compare(int node, SimTime at)
+    {
+        ref Progress own = ref nodes[node];
+        long height = own.Height;
+        long lag = timeline.Finalized.Last - height;
+        if (own.IsBehind ? lag <= Close : lag >= Far)
+        {
+            own.IsBehind = !own.IsBehind;
+            Add(at, own.IsBehind ? Kind.FellBehind : Kind.CaughtUp, node);
+        }
+
+        if (!own.IsBehind) nextScan = Math.Min(nextScan, height + Far);
+    }
+
+    private void PlannedEpoch(Block block, SimTime at)
+    {
+        for (int epoch = 1; epoch < spec.Epochs.Count && spec.Epochs[epoch].FirstView <= block.View; epoch++)
+        {
+            if (spec.Epochs[epoch].FirstView <= (final ?? directory.Root).View) continue;
+            Add(at, Kind.Epoch, value: epoch);
+            Add(at, Kind.Switchover, value: epoch, block: block.Height);
+            PlannedMembers(epoch, at);
+        }
+    }
+
+    private void Changed(KeyValueSnapshot after, Height height, SimTime at)
+    {
+        var before = final?.State as KeyValueSnapshot;
+        long epoch = (long)after.EpochCounter;
+        if (after.EpochCounter != (before?.EpochCounter ?? 0)) Add(at, Kind.Epoch, value: epoch);
+        if (after.EpochCounter != before?.EpochCounter || after.Epochs.Phase != before.Epochs.Phase)
+            Add(at, Kind.Phase, value: (long)after.Epochs.Phase);
+        if (before is null) return;
+        if (after.Epochs.Current.Id != before.Epochs.Current.Id) Members(after.Epochs.Current, at);
+        foreach (EpochChange change in EpochChanges.Between(before.Epochs, after.Epochs))
+        {
+            if (change is EpochChange.Transition) Add(at, Kind.Switchover, 0, epoch, height);
+            else if (change is EpochChange.SetupPhaseStarted) Add(at, Kind.EpochSetUp, 0, epoch + 1, height);
+            else if (change is EpochChange.CommittedPhaseStarted) Add(at, Kind.EpochCommitted, 0, epoch + 1, height);
+        }
+
+        if (before.Version != after.Version) Add(at, Kind.ProtocolVersion, 0, (long)after.Version, height);
+    }
+
+    private void PlannedMembers(int epoch, SimTime at) =>
+        Members(node => spec.Nodes[node.Index].FirstEpoch <= epoch && epoch <= spec.Nodes[node.Index].LastEpoch, at);
+
+    private void Members(EpochEntry epoch, SimTime at) =>
+        Members(node => epoch.HasMember(node) && !epoch.HasEjected(node), at);
+
+    private void Members(Func<NodeId, bool> isMember, SimTime at)
+    {
+        for (int node = 0; node < nodes.Length; node++)
+        {
+            bool isNow = isMember(directory.IdentityOf(new NodeId(node)));
+            if (isNow == nodes[node].Membership is Kind.Member) continue;
+            nodes[node].Membership = isNow ? Kind.Member : at == SimTime.Zero ? Kind.NotYetMember : Kind.NoLongerMember;
+            Add(at, nodes[node].Membership, node);
+        }
+    }
+
+    private record struct Progress(long Finalized, long Executed, long MostExecuted, bool Executes, bool IsBehind,
+        bool HasReportedFault, Kind Membership)
+    {
+        /// <summary>The heights of an execution node's current process; null without an upgrade.</summary>
+        public ExecutedHeights? Process { get; set; }
+
+        public readonly long Height => Executes ? Math.Min(Finalized, Executed) : Finalized;
+    }
+}

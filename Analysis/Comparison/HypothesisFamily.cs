@@ -1,0 +1,124 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>The family of hypotheses in a comparison, which share one family-wise error rate.</summary>
+/// <remarks>
+/// It covers every metric of every set, displayed or not, so the choice of output changes no verdict. Duplicate
+/// hypotheses count once. Primary metrics get 80 % of the error rate; a significant hypothesis passes its share to the
+/// others.
+/// </remarks>
+internal sealed class HypothesisFamily
+{
+    private const double ShareOfDecisive = 0.8;
+
+    private readonly Dictionary<string, (double Weight, double AdjustedP)> claims = [];
+
+    private readonly (Differences Of, double Weight)[] weighted;
+
+    /// <summary>Weights the hypotheses, and adjusts their p-values.</summary>
+    /// <param name="differences">Indexed by metric (primary metrics first), then by set.</param>
+    /// <param name="decisive">The number of primary metrics.</param>
+    public HypothesisFamily(IReadOnlyList<IReadOnlyList<Differences>> differences, int decisive)
+    {
+        Differences[] first = Distinct(differences.Take(decisive));
+        Differences[] rest = [.. Distinct(differences.Skip(decisive))
+            .ExceptBy(first.Select(one => one.Course), one => one.Course)];
+        double share = first.Length == 0 ? 0 : rest.Length == 0 ? 1 : ShareOfDecisive;
+        int parts = rest.Sum(Parts);
+        weighted =
+        [
+            .. first.Select(one => (one, share / first.Length)),
+            .. rest.Select(one => (one, (1 - share) * Parts(one) / parts)),
+        ];
+        double[] adjusted = Holm.Adjusted([.. weighted.Select(one => (one.Of.P, one.Weight))]);
+        for (int i = 0; i < weighted.Length; i++)
+            claims.Add(weighted[i].Of.Course, (weighted[i].Weight, adjusted[i]));
+    }
+
+    /// <summary>The number of distinct hypotheses.</summary>
+    public int Claims => claims.Count;
+
+    /// <summary>The e-value that the hypothesis with the largest weight needs for significance.</summary>
+    public double LeastEvidence => EvidenceFor(claims.Count == 0 ? 1 : claims.Values.Max(claim => claim.Weight));
+
+    /// <summary>The <see cref="LeastEvidence"/> of a planned study with this many primary hypotheses.</summary>
+    internal static double EvidenceAmong(long primary) => EvidenceFor(ShareOfDecisive / primary);
+
+    /// <summary>The Holm-adjusted p-value; NaN if there is nothing to test.</summary>
+    public double AdjustedP(Differences differences) =>
+        IsTested(differences) ? claims[differences.Course].AdjustedP : double.NaN;
+
+    /// <summary>
+    /// The e-value that a difference needs for significance, while no other difference is significant.
+    /// </summary>
+    public double EvidenceFor(Differences differences) =>
+        IsTested(differences) ? EvidenceFor(claims[differences.Course].Weight) : double.PositiveInfinity;
+
+    /// <summary>The verdict on paired differences and, if it is undecided, the seeds that would likely decide it.
+    /// </summary>
+    public (VerdictKind Claim, int? SeedsNeeded) Verdict(Differences pairs, Criterion criterion)
+    {
+        (double p, double evidence, double? margin) = (AdjustedP(pairs), EvidenceFor(pairs), pairs.Margin);
+        VerdictKind claim = pairs.IsOfWindow ? EquivalenceTest.OfMean(pairs.Tested!, pairs.Typical!, p, margin ?? 0)
+            : EquivalenceTest.Of(pairs.Sample!, pairs.Typical!.Value, p, margin, criterion.IsHigherGood);
+        if (claim is not VerdictKind.Undecided) return (claim, null);
+        if (pairs.IsCensoredForGood) return (VerdictKind.Incomplete, null);
+        if (pairs.Confirming is { } confirming)
+            return (claim, SeedsNeeded.OfMost(pairs.Sample!, margin, evidence, confirming));
+        if (!pairs.IsOfWindow) return (claim, SeedsNeeded.Of(pairs.Sample!, margin, evidence));
+        return (claim, pairs.Typical!.Span is ( <= 0, >= 0) ? null : pairs.SeedsFor(
+            CensoredMean.SeedsFor(pairs.Tested!, pairs.Typical, margin ?? 0, FiniteEvidenceFor(pairs))));
+    }
+
+    /// <summary>The significant direction of paired differences; null for none.</summary>
+    /// <remarks>The directions share an error rate of their own, so they change no verdict.</remarks>
+    internal PairedDirection? DirectionOf(Differences pairs, Criterion criterion)
+    {
+        if (criterion.IsHigherGood is not { } isHigherGood || !IsTested(pairs)) return null;
+        // Differences that count as one hypothesis may still be censored differently near 0.
+        if (!(pairs.DirectionP <= EquivalenceTest.Alpha && AdjustedDirections[pairs.Course] <= EquivalenceTest.Alpha)) return null;
+        double mean = pairs.Tested!.Mean;
+        // If rare pairs outweigh the typical one, neither set is ahead.
+        if (!pairs.IsOfWindow && pairs.Typical!.Value * mean < 0) return null;
+        return mean > 0 == isHigherGood ? PairedDirection.Ahead : PairedDirection.Behind;
+    }
+
+    /// <summary>The Holm-adjusted p-value of each hypothesis's direction.</summary>
+    private Dictionary<string, double> AdjustedDirections => field ??= weighted.Select(one => one.Of.Course)
+        .Zip(Holm.Adjusted([.. weighted.Select(one => (one.Of.DirectionP, one.Weight))])).ToDictionary();
+
+    /// <summary>Which of two parameter sets is better if every censored value is replaced by its worst case.</summary>
+    internal WorstCaseLead LeadAtWorst(Differences pairs) => pairs.AtWorst is { IsBeyondMargin: true } worst
+        ? new WorstCaseLead(-Math.Sign(worst.Typical!.Value),
+            IsTested(worst) && worst.P * FiniteEvidenceFor(pairs) <= 1)
+        : default;
+
+    private double FiniteEvidenceFor(Differences pairs) => IsTested(pairs) ? EvidenceFor(pairs) : LeastEvidence;
+
+    /// <summary>
+    /// A hypothesis's relative weight. The few metrics of the observation window measure an upgrade's impact, so they
+    /// outweigh the many whole-run metrics.
+    /// </summary>
+    private static int Parts(Differences differences) => differences.IsOfWindow ? 100 : 1;
+
+    private static double EvidenceFor(double weight) => 1 / (weight * EquivalenceTest.Alpha);
+
+    /// <summary>
+    /// Whether the differences count as a hypothesis. A metric of the observation window must differ in at least five
+    /// pairs of runs; with fewer, it is untested and takes no share of the error rate, as in Tarone's method (1990).
+    /// </summary>
+    private static bool IsTested(Differences differences) => differences.Tested is { HasError: true } sample
+        && !(differences.IsOfWindow && sample.Above + sample.Below < 5);
+
+    private static Differences[] Distinct(IEnumerable<IReadOnlyList<Differences>> differences) =>
+        [.. differences.SelectMany(sets => sets).Where(IsTested).DistinctBy(one => one.Course)];
+}
+
+/// <summary>How a parameter set compares with another if every censored value is replaced by its worst case.</summary>
+/// <param name="Sign">1 if the whole confidence interval favours the set beyond the margin, -1 if it favours the other
+/// set, otherwise 0.</param>
+/// <param name="IsSignificant">Whether the sequential test confirms that, at the pair's share of the error rate.
+/// Like every test of a window metric, it needs five pairs of runs that differ.</param>
+internal readonly record struct WorstCaseLead(int Sign, bool IsSignificant);

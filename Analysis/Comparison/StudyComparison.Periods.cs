@@ -1,0 +1,86 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <content>The verdicts by period.</content>
+internal sealed partial record StudyComparison
+{
+    /// <summary>The metrics that rank the sets.</summary>
+    internal IEnumerable<ComparedMetric> Deciding => Metrics.Take(Decisive);
+
+    /// <summary>The primary metrics as the scenario names them, with latencies over the whole run.</summary>
+    internal IEnumerable<ComparedMetric> Primary => PrimaryMetrics.Select(metric => Find(metric)!);
+
+    private IReadOnlyList<MetricDefinition> PrimaryMetrics { get; init; } = [];
+
+    /// <summary>The metrics that rank the sets under any of several conditions or variants. If one of those is
+    /// disturbed, a latency's periods stand for it in all.</summary>
+    internal static MetricDefinition[] DecidingIn(IReadOnlyList<StudyComparison> studies)
+    {
+        StudyComparison[] alike = [.. studies.Where(one => one.Criteria.Decides.SequenceEqual(
+            studies[0].Criteria.Decides))];
+        MetricDefinition[] pooled =
+            [.. alike.SelectMany(one => one.Metrics).Where(one => one.IsPooled).Select(one => one.Metric)];
+        return [.. alike.SelectMany(one => one.Deciding, (_, one) => one.Metric)
+            .Select(metric => pooled.Contains(metric) ? PeriodMetrics.In(metric.Name, Period.After) : metric)
+            .Distinct()];
+    }
+
+    /// <summary>A metric's verdicts; null if it is not judged. Undisturbed runs have the same in every period.
+    /// </summary>
+    internal ComparedMetric? Find(MetricDefinition metric)
+    {
+        if (Metrics.FirstOrDefault(one => one.Metric == metric) is { } own) return own;
+        if (PeriodMetrics.Find(metric.Name) is not { } part || Runs.Any(run => run.IsDisturbed)) return null;
+        return Find(part.Latency) is { } whole ? whole with { Metric = metric } : null;
+    }
+
+    /// <summary>Whether at least half of a set's runs lack a period that ranks the sets.</summary>
+    internal bool LacksPeriod(string set) => Deciding.Any(metric =>
+        PeriodMetrics.Find(metric.Metric.Name) is { } part
+        && (part.Period is Period.After || metric.IsPrimary)
+        && FigureOf(metric, set) is { } figure && 2 * (figure.Estimate?.N ?? 0) <= figure.Runs);
+
+    /// <summary>Adds the verdicts by period.</summary>
+    /// <remarks>They change no p-value of a whole run. Commands choose which periods they judge, and would otherwise
+    /// disagree on the other metrics.</remarks>
+    /// <param name="whole">The differences in each of the metrics so far.</param>
+    private StudyComparison WithPeriods(Differences[][][] whole)
+    {
+        PeriodChoice choice = new(this);
+        MetricDefinition[] ranking = choice.Ranking(), told = [.. ranking.Union(choice.Told())];
+        MetricComparison[] added = [.. told.Union(choice.All())
+            .Select(metric => new MetricComparison(metric, [.. Groups.Select(set => SetEstimate.Of(set, metric))]))];
+        if (added is []) return this;
+
+        ComparedMetric[] metrics = [.. Metrics.Select(one => one with { IsPooled = IsPooled(one.Metric.Name) })];
+        Criteria criteria = choice.ExtendCriteria();
+        Differences[][][] kept = [.. whole.Take(Decisive).Where((_, i) => !metrics[i].IsPooled)];
+        Differences[][][] differences = [.. added.Select((metric, i) =>
+            Between(Groups, metric, criteria, i < ranking.Length ? Math.Max(1, Groups.Length - 1) : 1))];
+        int decisive = kept.Length + ranking.Length;
+        HypothesisFamily main = Joined([.. kept, .. differences[..told.Length]], decisive);
+        HypothesisFamily all = Joined([.. kept, .. differences, .. whole.Skip(Decisive)], decisive);
+        ComparedMetric[] judged = [.. added.Select((metric, i) =>
+            Judge(metric, differences[i], i < told.Length ? main : all, criteria))];
+        judged = Reserved(judged, Study, Groups, criteria);
+
+        ComparedMetric[] deciding =
+            [.. metrics[..Decisive].Select(one => one.IsPooled ? After(one) : one).Union(judged[..ranking.Length])];
+        return this with
+        {
+            Metrics = [.. deciding, .. metrics.Where((one, i) => i >= Decisive || one.IsPooled),
+                .. judged[ranking.Length..]],
+            Decisive = decisive,
+            PrimaryMetrics = [.. PrimaryMetrics, .. ranking.Where(metric => criteria.IsPrimary(metric.Name))],
+            FewestSeeds = ranking is [] ? FewestSeeds : SequentialTest.Fewest(main.LeastEvidence),
+        };
+
+        bool IsPooled(string metric) => choice.Divided.Contains(metric) && !Criteria.AsksForWholeRun(metric);
+
+        ComparedMetric After(ComparedMetric latency) =>
+            judged.First(one => one.Metric == PeriodMetrics.In(latency.Metric.Name, Period.After));
+    }
+}

@@ -1,0 +1,81 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+internal sealed partial record StudyComparison
+{
+    /// <summary>Withholds the verdicts that would mislead, and marks the pairs that no test can rank.</summary>
+    private static ComparedMetric[] Reserved(ComparedMetric[] judged, Study study, SetSample[] sets, Criteria criteria)
+    {
+        MetricComparison waits = study.Metrics.Single(metric => metric.Metric == StallGuard.Tells);
+        int[][] longer = [.. Between(sets, waits, criteria, judged.Max(metric => metric.Against.Count))
+            .Select(against => against.Select(StallGuard.Longer).ToArray())];
+        bool[] isCut = [.. sets.Select(set => CutRollouts.AreIn(set, criteria))];
+        bool[] isStuck = [.. sets.Select(set => CutRollouts.AreStuckIn(set, criteria))];
+        return Array.ConvertAll(judged, metric => metric with
+        {
+            Against = [.. metric.Against.Select((others, first) =>
+                others.Select((pair, k) => ReserveBoth(pair, metric, first, first + 1 + k)).ToArray())],
+        });
+
+        bool LacksRestarts(int set, int other) => isCut[set] || (isStuck[set] && !isStuck[other]);
+
+        // A direction is a verdict with a margin of 0, so the same rules withhold it.
+        PairedVerdict ReserveBoth(PairedVerdict pair, ComparedMetric metric, int first, int later)
+        {
+            PairedVerdict reserved = Reserve(pair, metric, first, later);
+            if (pair.Direction is not { } direction) return reserved;
+            if (pair.Claim == direction.AsVerdict()) return reserved with { Direction = reserved.Claim.AsDirection() };
+            PairedVerdict anySize = Reserve(
+                pair with { Claim = direction.AsVerdict() }, metric with { Margin = 0 }, first, later);
+            return reserved with { Direction = anySize.Claim.AsDirection() };
+        }
+
+        PairedVerdict Reserve(PairedVerdict pair, ComparedMetric metric, int first, int later)
+        {
+            (SetSample reference, SetSample set) = (sets[first], sets[later]);
+            VerdictKind leaning = Leaning(pair, metric.Metric);
+            pair = Marked(pair, metric.Metric, set, reference, criteria) with
+            {
+                Claim = WithoutHiddenHarm(ShortPeriods.Reserved(pair, metric, set, reference)),
+                HidesHarm = WithoutHiddenHarm(leaning) != leaning,
+            };
+            return SlowerNetworks.Reserved(pair, metric.Metric, set, reference, criteria);
+
+            VerdictKind WithoutHiddenHarm(VerdictKind claim)
+            {
+                MetricDefinition withStalls = PeriodChoice.WithStalls(metric.Metric, reference, set);
+                claim = StallGuard.Reserved(claim, withStalls, longer[first][later - first - 1]);
+                return CutRollouts.Reserved(
+                    claim, metric.Metric, LacksRestarts(later, first), LacksRestarts(first, later));
+            }
+        }
+    }
+
+    /// <summary>The verdict in the direction of the typical difference.</summary>
+    private static VerdictKind Leaning(PairedVerdict pair, MetricDefinition metric)
+    {
+        if (pair.Difference is null || metric.Criterion.IsHigherGood is not { } isHigherGood) return VerdictKind.Undecided;
+        return pair.Difference.Value > 0 == isHigherGood ? VerdictKind.Better : VerdictKind.Worse;
+    }
+
+    private static PairedVerdict Marked(
+        PairedVerdict pair, MetricDefinition metric, SetSample set, SetSample reference, Criteria criteria)
+    {
+        bool areTwins = FirstTwinOf(reference) == FirstTwinOf(set);
+        bool cannotDiffer = areTwins || (reference.RulesOut(metric) && set.RulesOut(metric));
+        return pair with
+        {
+            IsCostOfChange = !criteria.IsPrimary(metric.Name) && PeriodChoice.IsCostOfChange(metric, reference, set),
+            IsDiluted = UnequalDisturbances.Dilute(metric, set, reference),
+            IsUntested = reference.Escapes(metric) || set.Escapes(metric),
+            IsUnpaired = pair.IsUnpaired || AreUnranked(reference, set, metric),
+            AreTwins = areTwins,
+            CannotDiffer = cannotDiffer,
+            SeedsNeeded = cannotDiffer ? null : pair.SeedsNeeded,
+        };
+    }
+
+    private static string FirstTwinOf(SetSample set) => set.Runs.First().Twin ?? set.Name;
+}

@@ -1,0 +1,295 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.ProtocolState;
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Analysis.Divergence;
+
+/// <summary>
+/// The observed run state that divergence recorders share. Each notice updates it before they receive the notice; a
+/// node's new image is recorded afterwards.
+/// </summary>
+internal sealed class ObservedState
+{
+    private static readonly SimDuration Grace = SimDuration.FromSeconds(60);
+
+    private readonly Role[] roles;
+    private readonly bool[] isUp;
+    private readonly int[] images;
+    private readonly Dictionary<SpecifiedChange, Progress> progress = [];
+    private readonly Specification specification;
+
+    public ObservedState(RunSpec run)
+    {
+        Run = run;
+        specification = Specification.Of(run);
+        roles = [.. run.Nodes.Select(node => node.Role)];
+        isUp = new bool[run.Nodes.Count];
+        images = new int[run.Nodes.Count];
+        for (int node = 0; node < images.Length && node < run.Upgrade!.Initial.Count; node++)
+            images[node] = run.Upgrade.Initial[node];
+        Beacons = new KnownBeacons(run);
+        Lineage = new ReferenceExecution(specification, Sensitivity.DrawsOf(run));
+        Availability = new Availability(run.Nodes.Count) { HasPipeline = run.Pipeline is not null };
+    }
+
+    public RunSpec Run { get; }
+
+    public Specification Specification => specification;
+
+    public ReferenceExecution Lineage { get; }
+
+    public KnownBeacons Beacons { get; }
+
+    public Availability Availability { get; }
+
+    /// <summary>The highest height finalized by any node.</summary>
+    public Height Final { get; private set; }
+
+    internal CommittedState? FinalState { get; private set; }
+
+    /// <summary>The highest height whose seal any node has finalized.</summary>
+    public Height Sealed { get; private set; }
+
+    /// <summary>The highest height executed by any node.</summary>
+    public Height Executed { get; private set; }
+
+    /// <summary>The root of the last spork; null when there was none.</summary>
+    public Block? Root { get; private set; }
+
+    /// <summary>How many rule changes have activated: the network has finalized a block under their rules.</summary>
+    public int Passed => specification.Changes.Count(change => ProgressOf(change).Passed is not null);
+
+    /// <summary>How many of the <see cref="Changes"/> have activated.</summary>
+    internal int Activations =>
+        specification.Changes.Count(one => ProgressOf(one).Passed is not null && specification.IsActivation(one));
+
+    /// <summary>The boundaries of the latest sealed version beacon.</summary>
+    public IReadOnlyList<VersionBoundary> Boundaries { get; private set; } = [];
+
+    public Role RoleOf(int node) => roles[node];
+
+    public bool IsUp(int node) => isUp[node];
+
+    /// <summary>The index of the image of a node's current or last process.</summary>
+    public int ImageOf(int node) => images[node];
+
+    /// <summary>The rules by which a node executes or verifies a result's block.</summary>
+    public Behaviour BehaviourOf(int node, ExecutionResult result) =>
+        specification.BehaviourOf(images[node], result, Beacons.Of(node));
+
+    /// <summary>
+    /// The activation status of each rule change; a refused change has no height and never activates.
+    /// </summary>
+    public IReadOnlyList<Trigger> Triggers() =>
+    [
+        .. specification.Changes.Select(change =>
+            new Trigger(change, FirstOf(change), FirstOf(change) <= Final, ProgressOf(change).Announced)),
+    ];
+
+    /// <summary>When each rule change was announced and activated.</summary>
+    public IReadOnlyList<RuleChange> Changes() =>
+    [
+        .. specification.Changes.Where(specification.IsActivation).Select(change => new RuleChange(
+            Run.Upgrade!.Images[change.Image].Name,
+            FirstOf(change)?.Value, ProgressOf(change).Emitted, ProgressOf(change).Sealed, ProgressOf(change).Passed)),
+    ];
+
+    /// <summary>Counts online nodes whose image does not support the last change that activated at least a minute
+    /// ago.</summary>
+    public int OutdatedNodes(SimTime at)
+    {
+        SpecifiedChange? last = null;
+        foreach (SpecifiedChange change in specification.Changes)
+        {
+            if (ProgressOf(change).Passed is { } since && since + Grace <= at) last = change;
+        }
+
+        if (last is null) return 0;
+        return Enumerable.Range(0, isUp.Length)
+            .Count(node => isUp[node] && !specification.IsNewFor(last, images[node]));
+    }
+
+    internal void Up(int node) => isUp[node] = true;
+
+    internal void Down(int node) => isUp[node] = false;
+
+    internal void Runs(int node, int image) => images[node] = image;
+
+    internal void HasExecuted(ExecutionResult result, SimTime at)
+    {
+        if (result.Height > Executed) Executed = result.Height;
+        foreach (ServiceEvent one in result.ServiceEvents)
+        {
+            foreach (Progress announced in AnnouncedBy(one)) announced.Emitted ??= at;
+        }
+    }
+
+    /// <summary>Handles the first finalization of a height by any node.</summary>
+    internal void Finalized(Block block, SimTime at)
+    {
+        (Final, FinalState) = (block.Height, block.State);
+        Availability.Finality.Reach(block.Height, at);
+        specification.Finalized(block);
+        Place(block);
+        foreach (SpecifiedChange change in specification.Changes)
+        {
+            if (FirstOf(change) <= Final) ProgressOf(change).Passed ??= at;
+        }
+    }
+
+    /// <summary>Handles a spork. Its root block is final by definition, and does not count as progress.</summary>
+    internal void BegunAnew(Notice.Sporked spork)
+    {
+        Root = spork.Root;
+        Final = spork.Root.Height;
+        Sealed = ((Payload.Main)spork.Root.Payload!).LastSeal.Height;
+        specification.Learn(spork.FirstExecuted);
+        Availability.BeginAnew(spork.FirstExecuted);
+        Place(spork.Root);
+    }
+
+    /// <summary>Records the activation height of rule changes whose height is not known in advance.</summary>
+    private void Place(Block block)
+    {
+        foreach (SpecifiedChange change in specification.Changes)
+        {
+            if (FirstOf(change) is null && specification.Applies(change, block))
+                ProgressOf(change).First = block.Height;
+        }
+    }
+
+    private Height? FirstOf(SpecifiedChange change) => specification.FirstOf(change) ?? ProgressOf(change).First;
+
+    /// <summary>Handles the first finalized seal of a height.</summary>
+    internal void SealFinalized(Seal seal, Block within, SimTime at)
+    {
+        Sealed = seal.Height;
+        Availability.Sealing.Reach(seal.Height, at);
+        foreach (ServiceEvent one in seal.Result.ServiceEvents)
+        {
+            if (one is ServiceEvent.VersionBeacon beacon) Boundaries = beacon.Boundaries;
+            if (IsRejected(one, within)) continue;
+            foreach (Progress announced in AnnouncedBy(one))
+            {
+                announced.Announced ??= within.Height;
+                announced.Sealed ??= at;
+            }
+        }
+    }
+
+    /// <summary>
+    /// Whether an event requests a version upgrade that the sealing block's protocol state did not schedule.
+    /// </summary>
+    private static bool IsRejected(ServiceEvent one, Block within) =>
+        one is ServiceEvent.Activation asked && within.State is KeyValueSnapshot state
+        && (asked is ServiceEvent.ExecutionVersionUpgrade ? state.Execution.Upgrade : state.Upgrade)?.Version
+            != asked.NewVersion;
+
+    private IEnumerable<Progress> AnnouncedBy(ServiceEvent one) =>
+        specification.Possible.Where(change => change.IsAnnouncedBy(one)).Select(ProgressOf);
+
+    private Progress ProgressOf(SpecifiedChange change) =>
+        progress.TryGetValue(change, out Progress? known) ? known : progress[change] = new Progress();
+
+    /// <summary>When a rule change was first emitted, sealed and activated.</summary>
+    private sealed class Progress
+    {
+        public SimTime? Emitted { get; set; }
+
+        public SimTime? Sealed { get; set; }
+
+        public Height? Announced { get; set; }
+
+        /// <summary>The first finalized height under the change, if it is not known in advance.</summary>
+        public Height? First { get; set; }
+
+        public SimTime? Passed { get; set; }
+    }
+}
+
+/// <summary>The facts used to classify a process start.</summary>
+/// <param name="Before">The previous process's image; null at a first start.</param>
+/// <param name="Image">The new process's image.</param>
+/// <param name="Head">The finalized height of its disk or root snapshot.</param>
+/// <param name="Cause">Why the previous process ended; null if there was none or the cause is unknown.</param>
+/// <param name="IsRestored">Whether a backup was restored meanwhile.</param>
+/// <param name="IsBootstrapped">Whether it bootstraps from a root snapshot.</param>
+/// <param name="IsOfDiverged">Whether its disk was copied from a node with a diverged state.</param>
+internal readonly record struct StartFacts(
+    int? Before, int Image, Height Head, StopCause? Cause, bool IsRestored, bool IsBootstrapped,
+    bool IsOfDiverged = false);
+
+/// <summary>The activation status of a rule change.</summary>
+/// <param name="Height">The first height under the change; null while unknown.</param>
+/// <param name="IsPassed">Whether any node has finalized a block under the change.</param>
+/// <param name="AnnouncedAt">The height at which its announcement was sealed; null if none was observed.</param>
+internal readonly record struct Trigger(SpecifiedChange Change, Height? Height, bool IsPassed, Height? AnnouncedAt);
+
+/// <summary>Classifies process starts.</summary>
+/// <remarks>A copy of a correct node's disk is treated like a backup: its head may precede an activation.</remarks>
+internal static class Rejoins
+{
+    /// <summary>Classifies a process start.</summary>
+    /// <param name="triggers">The run's rule changes, in order.</param>
+    /// <param name="specification">Decides which images support which change.</param>
+    public static RejoinClass Of(
+        in StartFacts start, IReadOnlyList<Trigger> triggers, Specification specification)
+    {
+        if (start.IsBootstrapped) return OfNewNode(in start, triggers, specification);
+        if (start.Before is not { } before) return RejoinClass.First;
+        if (start.IsOfDiverged) return RejoinClass.ClonedDiverged;
+        int crossed = 0;
+        Trigger? last = null;
+        foreach (Trigger trigger in triggers)
+        {
+            if (!trigger.IsPassed || start.Head >= trigger.Height) continue;
+            crossed++;
+            last = trigger;
+        }
+
+        if (last is not { } newest) return OfNoAbsence(in start, before, triggers, specification);
+        if (!specification.IsNewFor(newest.Change, start.Image)) return RejoinClass.ReturnedOutdated;
+        return start.IsRestored ? RejoinClass.RestoredBackup
+            : crossed > 1 ? RejoinClass.SkippedUpgrade
+            : start.Cause == StopCause.Outdated ? RejoinClass.UpgradedAfterStop : RejoinClass.ReturnedUpgraded;
+    }
+
+    private static RejoinClass OfNoAbsence(
+        in StartFacts start, int before, IReadOnlyList<Trigger> triggers, Specification specification)
+    {
+        if (start.Image == before) return RejoinClass.RestartedUnchanged;
+        bool isNewForPassed = false;
+        foreach (Trigger trigger in triggers)
+        {
+            bool isNew = specification.IsNewFor(trigger.Change, start.Image);
+            if (!trigger.IsPassed && isNew) return RejoinClass.UpgradedEarly;
+            isNewForPassed |= trigger.IsPassed && isNew;
+        }
+
+        return isNewForPassed && start.Cause == StopCause.Outdated
+            ? RejoinClass.UpgradedAfterStop
+            : RejoinClass.Unclassified;
+    }
+
+    /// <summary>
+    /// Classifies a new node relative to the first activation after its root snapshot. If there is none, the last
+    /// activation before the snapshot is used. That earlier activation is also used if the node's image is outdated and
+    /// the snapshot lacks the later activation's announcement.
+    /// </summary>
+    private static RejoinClass OfNewNode(
+        in StartFacts start, IReadOnlyList<Trigger> triggers, Specification specification)
+    {
+        RejoinClass behind = RejoinClass.Unclassified;
+        foreach (Trigger trigger in triggers)
+        {
+            bool isNew = specification.IsNewFor(trigger.Change, start.Image);
+            if (trigger.IsPassed && start.Head >= trigger.Height)
+                behind = isNew ? RejoinClass.JoinedLateUpgraded : RejoinClass.JoinedLateOutdated;
+            else if (isNew) return RejoinClass.JoinedEarlyUpgraded;
+            else return start.Head >= trigger.AnnouncedAt ? RejoinClass.JoinedEarlyOutdated : behind;
+        }
+
+        return behind;
+    }
+}

@@ -1,0 +1,151 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Divergence;
+
+/// <summary>Progress tracker for one pipeline stage (finalization, execution or sealing): its stalls and degraded
+/// periods.</summary>
+/// <remarks>
+/// <para>A stage stalls if it reaches no new height for longer than the tolerance. It is degraded while it stalls, and
+/// while its latency exceeds the normal latency by more than the tolerance. So it recovers when it has caught up, not
+/// when it resumes.</para>
+/// <para>Execution and sealing latency is measured from the height's finalization. For finalization, it is the time
+/// that the last ten blocks took.</para>
+/// <para>The normal latency is the run's lowest median over batches of fifty consecutive heights. So a run may begin or
+/// end degraded, and a long outage never becomes the norm.</para>
+/// </remarks>
+/// <param name="finality">The stage that execution and sealing follow; null for finalization.</param>
+internal sealed class StageProgress(StageProgress? finality = null)
+{
+    /// <summary>
+    /// The longest delay that counts as healthy. The assumption is that no healthy stage exceeds its normal latency by
+    /// ten views of about a second.
+    /// </summary>
+    public static readonly SimDuration Tolerance = SimDuration.FromMilliseconds(StepSeries.StallMilliseconds);
+
+    /// <summary>Blocks over which the finalization rate is measured.</summary>
+    private const int RateBlocks = 10;
+
+    /// <summary>
+    /// Heights per batch when estimating the normal latency. A batch must exceed the burst of blocks that are finalized
+    /// together after a delay.
+    /// </summary>
+    private const int UsualBlocks = 50;
+
+    /// <summary>When each height was reached, from the root on.</summary>
+    private readonly List<SimTime> reached = [SimTime.Zero];
+
+    /// <summary>Records that a height and all lower ones were reached.</summary>
+    public void Reach(Height height, SimTime at)
+    {
+        while ((ulong)reached.Count <= height.Value) reached.Add(at);
+    }
+
+    public bool StandsStill(SimTime at) => at > reached[^1] + Tolerance;
+
+    /// <summary>The stalls: gaps between heights that exceed the tolerance.</summary>
+    public IEnumerable<Outage> Standstills(SimTime end)
+    {
+        for (int height = 1; height < reached.Count; height++)
+        {
+            if (reached[height] > reached[height - 1] + Tolerance)
+                yield return new Outage(reached[height - 1], reached[height]);
+        }
+
+        if (StandsStill(end)) yield return new Outage(reached[^1], null);
+    }
+
+    /// <summary>Seconds stalled, minus the tolerance per stall; a censored value if still stalled at the end.</summary>
+    public CensoredValue Lost(SimTime end) => new(
+        Standstills(end).Sum(still => ((still.Until ?? end) - still.From - Tolerance).TotalSeconds),
+        StandsStill(end) ? CensoringKind.AtLeast : CensoringKind.None);
+
+    /// <summary>The degraded periods.</summary>
+    public IReadOnlyList<Outage> Outages(SimTime end) => Outage.Union([.. Standstills(end), .. Delays(end)]);
+
+    public StageTimeline Course(string name, SimTime end) => new(name, [.. Standstills(end)], Outages(end));
+
+    private IEnumerable<Outage> Delays(SimTime end)
+    {
+        SimDuration usual = Usual();
+        for (int height = 1; Due(height) is { } due; height++)
+        {
+            SimTime? at = height < reached.Count ? reached[height] : null;
+            if ((at ?? end) - due > usual + Tolerance)
+                yield return new Outage(SimTime.Max(due + usual, reached[height - 1]), at);
+            if (at is null) yield break;
+        }
+    }
+
+    private SimDuration Usual()
+    {
+        List<SimDuration> delays = [];
+        for (int height = 1; height < reached.Count && Due(height) is { } due; height++)
+            delays.Add(SimDuration.Max(SimDuration.Zero, reached[height] - due));
+        return delays.Chunk(UsualBlocks).Where(row => row.Length == UsualBlocks || delays.Count < UsualBlocks)
+            .Select(row => row.Order().ElementAt(row.Length / 2)).DefaultIfEmpty(SimDuration.Zero).Min();
+    }
+
+    /// <summary>The time from which a height's latency is measured; null while the height is not finalized.</summary>
+    private SimTime? Due(int height) => finality is null ? reached[Math.Max(0, height - RateBlocks)]
+        : height < finality.reached.Count ? finality.reached[height]
+        : null;
+}
+
+/// <summary>Tracks downtime and incorrect scripts: an upgrade that halts is safe, but costs availability.</summary>
+internal sealed class Availability
+{
+    private readonly Height[] executed;
+
+    public Availability(int nodes)
+    {
+        executed = new Height[nodes];
+        Execution = new StageProgress(Finality);
+        Sealing = new StageProgress(Finality);
+    }
+
+    /// <summary>Heights that any node has finalized.</summary>
+    public StageProgress Finality { get; } = new();
+
+    /// <summary>Heights that two nodes have executed: a seal needs two receipts.</summary>
+    public StageProgress Execution { get; }
+
+    /// <summary>Heights whose seal any node has finalized.</summary>
+    public StageProgress Sealing { get; }
+
+    /// <summary>Scripts with an incorrect answer.</summary>
+    public long Wrong { get; private set; }
+
+    /// <summary>Whether the run simulates execution and sealing. If not, their absence is not a stall.</summary>
+    internal bool HasPipeline { get; init; } = true;
+
+    /// <summary>The periods in which any stage was degraded.</summary>
+    public IReadOnlyList<Outage> Outages(SimTime end) => Outage.Union(HasPipeline
+        ? [.. Finality.Outages(end), .. Execution.Outages(end), .. Sealing.Outages(end)]
+        : [.. Finality.Outages(end)]);
+
+    /// <summary>Each stage's stalls and degraded periods.</summary>
+    public IReadOnlyList<StageTimeline> Courses(SimTime end) => HasPipeline
+        ? [Finality.Course("finality", end), Execution.Course("execution", end), Sealing.Course("sealing", end)]
+        : [Finality.Course("finality", end)];
+
+    public void Executed(int node, Height height, SimTime at)
+    {
+        if (height <= executed[node]) return;
+        executed[node] = height;
+        (Height first, Height second) = (default, default);
+        foreach (Height one in executed)
+        {
+            if (one > first) (first, second) = (one, first);
+            else if (one > second) second = one;
+        }
+
+        Execution.Reach(second, at);
+    }
+
+    /// <summary>Handles a spork: all execution nodes restart from one height.</summary>
+    public void BeginAnew(Height first) => Array.Fill(executed, new Height(first.Value - 1));
+
+    public void Answered(Commitment? state, Commitment? specified) =>
+        Wrong += state is not null && specified is not null && state != specified ? 1 : 0;
+}

@@ -1,0 +1,64 @@
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>A result's summary in words and tables.</summary>
+public sealed record ComposedAnswer
+{
+    private static readonly Section[] OfAnswer = [Section.Verdict, Section.Evidence, Section.Outcomes, Section.Reasons];
+
+    /// <summary>Every sentence. The other properties are views of this list.</summary>
+    internal IReadOnlyList<AnswerClaim> Claims { get; init; } = [];
+
+    /// <summary>The Answer as running text: the verdict, the outcomes and the reasons.</summary>
+    public string Answer => string.Join(' ', ListSentences(OfAnswer));
+
+    /// <summary>The Answer as the reports print it.</summary>
+    internal string[] Lines => ListLines(OfAnswer);
+
+    /// <summary>The scenario and its question.</summary>
+    internal string Title { get; init; } = "";
+
+    /// <summary>The size of the study.</summary>
+    internal string Size { get; init; } = "";
+
+    /// <summary>The findings, most severe first.</summary>
+    internal IReadOnlyList<FindingGroup> Diagnostics { get; init; } = [];
+
+    /// <summary>The result that it describes.</summary>
+    internal ScenarioResult? Source { get; init; }
+
+    internal AnswerContext Context { get; init; } = new();
+
+    /// <summary>What every format prints first.</summary>
+    internal AnswerParts Parts => Composer.PartsOf(this);
+
+    /// <inheritdoc cref="AnswerDetails"/>
+    internal AnswerDetails Appendix => Composer.DetailsOf(this);
+
+    /// <inheritdoc cref="Report.AnswerContent.Favoured"/>
+    internal IReadOnlyList<string> Favoured { get; init; } = [];
+
+    /// <summary>Sentences that complete the Answer.</summary>
+    public IReadOnlyList<string> Details => ListSentences(Section.Details);
+
+    internal IReadOnlyList<SummaryTable> Tables { get; init; } = [];
+
+    /// <inheritdoc cref="Report.AnswerContent.Key"/>
+    internal SummaryTable? Key { get; init; }
+
+    /// <inheritdoc cref="Report.AnswerContent.Values"/>
+    internal IReadOnlyList<RichText> Values { get; init; } = [];
+
+    /// <summary>Trade-offs of the verdict, each naming its set.</summary>
+    public IReadOnlyList<string> Drawbacks => ListSentences(Section.Drawbacks);
+
+    internal IEnumerable<AnswerClaim> In(params Section[] sections) =>
+        Claims.Where(claim => sections.Contains(claim.Section));
+
+    internal string[] ListLines(params Section[] sections) =>
+        [.. In(sections).SelectMany(claim => AnswerLines.Of(claim.Sentence))];
+
+    internal string[] ListSentences(params Section[] sections) =>
+        [.. In(sections).Select(claim => AnswerLines.InOneLine(claim.Sentence))];
+}

@@ -1,0 +1,67 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Runtime.CompilerServices;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>A sentence, phrase or cell: words, and the figures among them. Only <see cref="Text"/> prints the figures.
+/// Two are equal if they read alike.</summary>
+/// <remarks>An interpolated string that is assigned to it keeps its figures. As an operand of <c>+</c>, <c>?:</c> or
+/// <c>switch</c>, or as the result of a lambda, C# would make it a string first: wrap it in <see cref="Say"/> there.
+/// </remarks>
+[InterpolatedStringHandler]
+internal sealed class RichText : IEquatable<RichText>
+{
+    private readonly List<Piece> pieces;
+
+    /// <summary>For the compiler, like the methods that append.</summary>
+    public RichText(int literalLength, int formattedCount) => pieces = new(Math.Sign(literalLength) + 2 * formattedCount);
+
+    /// <summary>One number of a figure.</summary>
+    public RichText(FormattedValue figure, ValuePart part) => pieces = [new("", figure, part)];
+
+    private RichText(IEnumerable<Piece> pieces) => this.pieces = [.. pieces];
+
+    public string Text => field ??= string.Concat(pieces.Select(one => one.Figure?.Print(one.Part) ?? one.Words));
+
+    /// <summary>The figures that it quotes, in order.</summary>
+    public IEnumerable<FormattedValue> Figures => pieces.Select(one => one.Figure).OfType<FormattedValue>().Distinct();
+
+    [return: NotNullIfNotNull(nameof(words))]
+    public static implicit operator RichText?(string? words) => words is null ? null : new([new Piece(words)]);
+
+    public static RichText operator +(RichText? first, RichText? second) => Concat([first, second]);
+
+    public static RichText Say(RichText interpolated) => interpolated;
+
+    public static RichText Concat(IEnumerable<RichText?> parts) => new(parts.SelectMany(part => part?.pieces ?? []));
+
+    public static RichText Join(string separator, IEnumerable<RichText?> parts) =>
+        Concat(parts.Select((part, i) => i == 0 ? part : separator + part));
+
+    /// <summary>Changes the words with which it opens, if it does not open with a number.</summary>
+    public RichText WithOpening(Func<string, string> change)
+    {
+        Piece[] opening = [.. pieces.TakeWhile(one => one.Figure is null)];
+        return change(new RichText(opening).Text) + new RichText(pieces.Skip(opening.Length));
+    }
+
+    public void AppendLiteral(string words) => pieces.Add(new Piece(words));
+
+    public void AppendFormatted(object? value, string? format = null) => pieces.AddRange(value switch
+    {
+        RichText prose => prose.pieces,
+        FormattedValue figure => figure.Words.pieces,
+        IFormattable count => [new Piece(count.ToString(format, CultureInfo.InvariantCulture))],
+        _ => [new Piece(value?.ToString() ?? "")],
+    });
+
+    public bool Equals(RichText? other) => Text == other?.Text;
+
+    public override bool Equals(object? obj) => Equals(obj as RichText);
+
+    public override int GetHashCode() => Text.GetHashCode();
+
+    public override string ToString() => Text;
+
+    private sealed record Piece(string Words, FormattedValue? Figure = null, ValuePart Part = ValuePart.Value);
+}

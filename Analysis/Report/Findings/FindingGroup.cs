@@ -1,0 +1,71 @@
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>All findings of one code, as every format prints them.</summary>
+/// <param name="Code">The finding's code; empty for free text from the caller.</param>
+/// <param name="Severity">Determines where the finding is printed.</param>
+/// <param name="Content">One plain sentence, or a few.</param>
+internal sealed record FindingGroup(string Code, FindingSeverity Severity, RichText Content)
+{
+    public string Text => Content.Text;
+
+    /// <summary>Its kind. Free text has one that says nothing.</summary>
+    public FindingRule Rule { get; private init; } = new(Code, null, Severity, _ => [], text => text.Each(), "");
+
+    public IReadOnlyList<Occurrence> Occurrences { get; init; } = [];
+
+    /// <summary>Whether it affects the exit code.</summary>
+    public bool Fails => Occurrences.Any(one => one.Status is not ResultStatus.Ok);
+
+    /// <summary>Whether the report's conclusion already states this finding.</summary>
+    public bool IsInAnswer => Occurrences.Any(one => one.IsInAnswer);
+
+    /// <inheritdoc cref="Occurrence.IsLate"/>
+    public bool IsLate => Occurrences.Any(one => one.IsLate);
+
+    /// <summary>Whether "What happened" counts its runs. Otherwise its sentence is its row.</summary>
+    public bool CountsRuns => Occurrences.Count > 0 && Rule.Label is not null
+        && Occurrences.All(one => one is { Scope.Set: not null, Evidence: { Runs: > 0, OfRuns: > 0 } });
+
+    public string Kind => Severity switch
+    {
+        FindingSeverity.Error => "Error",
+        FindingSeverity.Note => "Note",
+        _ => "Warning",
+    };
+
+    /// <summary>The printed line, such as <c>Warning: Sealing stopped in 2 of 3 runs, at 99 s. [halt]</c></summary>
+    public string Line => Code.Length == 0 ? Text : $"{Kind}: {Text} [{Code}]";
+
+    public static FindingGroup Of(FindingRule rule, Occurrence[] found, ScenarioResult result, bool isShort) =>
+        new(rule.Code, IsNote(found) ? FindingSeverity.Note : rule.Severity,
+            rule.Say(new FindingText(result, found, isShort)) + AffectedRuns.CauseSentence(rule, found))
+        {
+            Rule = rule,
+            Occurrences = found,
+        };
+
+    /// <summary>The same finding, for some of its occurrences.</summary>
+    public FindingGroup Of(Occurrence[] some, ScenarioResult result, bool isShort) => Of(Rule, some, result, isShort);
+
+    /// <summary>A line for each set and condition in which "What happened" counts it.</summary>
+    public IEnumerable<string> LinesByScope(ScenarioResult result) => Occurrences.Where(_ => CountsRuns)
+        .GroupBy(one => one.Scope).Select(same => Of([.. same], result, isShort: false).Line);
+
+    private static bool IsNote(Occurrence[] found) =>
+        found.Any(one => one.IsInAnswer) || found.All(one => one.FollowsDivergence);
+
+    /// <summary>Converts this diagnostic to machine-readable findings, one per occurrence.</summary>
+    /// <param name="result">The result, with the labels of its arms.</param>
+    /// <param name="setOf">Maps a label to its set.</param>
+    public IEnumerable<ResultFinding> Findings(ScenarioResult result, Func<string?, string?> setOf) =>
+        from one in Occurrences
+        select new ResultFinding(Code, Severity, one.Scope with { Set = setOf(one.Scope.Set) }, one.Evidence)
+        {
+            Status = one.Status,
+            Message = Rule.Say(new FindingText(result, [one], isShort: false)).Text,
+            Example = one.Keys is [var first, ..] ? first : null,
+            Causes = AffectedRuns.Causes(Rule, one),
+        };
+}

@@ -1,0 +1,45 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Formats the execution nodes that diverge per upgrade, their exposed starts, and the risk of those.
+/// </summary>
+internal static class ExposureValues
+{
+    /// <summary>A mean count per upgrade, for a narrow cell.</summary>
+    public static FormattedValue Of(Estimate mean) => FormattedValue.Of(mean, Notation.MeanCount) with { IsNarrow = true };
+
+    /// <summary>A time behind the activation, such as <c>40 s</c>, <c>5 min</c> or <c>2.6 d</c>.</summary>
+    public static RichText Time(double seconds) => Notation.ForAge(seconds).Text(seconds);
+
+    /// <summary>The number of execution nodes if all arms have equally many; otherwise null.</summary>
+    public static int? CommonNodes(DivergenceResult? result) => result is { MainRole: Role.Execution }
+        && result.Arms.Where(arm => arm.Runs > 0).Select(arm => arm.Exposure?.Nodes).Distinct().ToArray() is [var nodes]
+            ? nodes
+            : null;
+
+    /// <summary>The metric in which answers give another one. The share of diverged execution nodes becomes their
+    /// number, unless the arms differ in size.</summary>
+    public static string Shown(ScenarioResult result, string metric) =>
+        IsShare(metric) && CommonNodes(result.Divergence) is not null ? ExposureMetrics.Diverged.Name : metric;
+
+    /// <summary>A comparison in the metric in which answers give its own.</summary>
+    public static Contrast Shown(ScenarioResult result, Contrast contrast) =>
+        IsShare(contrast.Metric) && CommonNodes(result.Divergence) is { } nodes
+            ? contrast.Times(nodes, ExposureMetrics.Diverged)
+            : contrast;
+
+    /// <summary>Names a curve by its share of changed chunks, and by its chunk rate if that is not unique.</summary>
+    public static string NameOf(RiskCurve curve, IEnumerable<RiskCurve> all)
+    {
+        bool hasTwin = all.Count(other => other.Change.Share == curve.Change.Share) > 1;
+        return $"{Notation.Written.Text(curve.Change.Share)} of chunks"
+            + (curve.Change.SystemShare > curve.Change.Share ? " and every system chunk" : "") + " change"
+            + (hasTwin ? $", {Notation.ChunkRate.Text(curve.ChunksPerSecond)}" : "");
+    }
+
+    private static bool IsShare(string metric) => metric == WindowMetrics.Diverged.Name;
+}

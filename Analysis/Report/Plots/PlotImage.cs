@@ -1,0 +1,135 @@
+using System.IO;
+using System.Text;
+using System.Text.RegularExpressions;
+using System.Threading;
+using ScottPlot;
+using SkiaSharp;
+
+namespace FlowSim.Analysis.Report.Plots;
+
+/// <summary>A plot that renders as PNG or SVG, legible on a projector and in greyscale print.</summary>
+internal abstract record PlotImage
+{
+    /// <summary>Width in pixels.</summary>
+    public const int Width = 1600;
+
+    /// <summary>Height in pixels.</summary>
+    public virtual int Height => 1000;
+
+    internal SetDescriptions? Descriptions { get; init; }
+
+    /// <summary>The study's question, followed by its size and any errors; empty if they are not known.</summary>
+    internal IReadOnlyList<string> Heading { get; init; } = [];
+
+    /// <summary>The caption's sentences on the study, such as the period that its latencies cover.</summary>
+    internal IReadOnlyList<string> Notes { get; init; } = [];
+
+    /// <summary>The caption's explanations of signs.</summary>
+    internal virtual IEnumerable<string> Footnotes => [];
+
+    public void WritePng(Stream stream)
+    {
+        using Plot plot = Draw();
+        stream.Write(Captioned(plot).Png());
+    }
+
+    public void WriteSvg(Stream stream)
+    {
+        using Plot plot = Draw();
+        stream.Write(Encoding.UTF8.GetBytes(SvgIds.Renumber(Captioned(plot).Svg())));
+    }
+
+    internal abstract Plot Draw();
+
+    /// <inheritdoc cref="SetDescriptions.InLegend"/>
+    private protected string Described(string label) => Descriptions?.InLegend(label) ?? label;
+
+    /// <summary>Adds the heading, and a caption that describes the sets and explains the signs that occur.</summary>
+    private CaptionedPlot Captioned(Plot plot)
+    {
+        IEnumerable<string> lines = plot.GetPlottables<ScottPlot.Plottables.Text>().Select(text => text.LabelText)
+            .Concat(plot.Legend.ManualItems.Select(item => item.LabelText));
+        // A long name is wrapped after a hyphen.
+        string labels = string.Concat(lines.Select(line => line.EndsWith('-') ? line : $"{line} "));
+        string notes = string.Join(' ', Footnotes.Union(Notes));
+        return new CaptionedPlot(plot, Height, Heading, [.. Descriptions?.Caption(labels) ?? [], notes]);
+    }
+}
+
+/// <summary>Renumbers SVG ids, whose counter the drawing library shares across plots.</summary>
+/// <remarks>Each file starts at one, so that its bytes do not depend on earlier plots.</remarks>
+internal static class SvgIds
+{
+    /// <summary>Numbers ids and their references in order of appearance.</summary>
+    public static string Renumber(string svg)
+    {
+        var names = new Dictionary<string, string>();
+        foreach (Match id in Regex.Matches(svg, "(?<= id=\")[a-z]+_[0-9a-f]+(?=\")"))
+        {
+            string name = string.Create(CultureInfo.InvariantCulture, $"id_{names.Count + 1}");
+            names.TryAdd(id.Value, name);
+        }
+
+        return Regex.Replace(svg, "(?<= id=\"|#)[a-z]+_[0-9a-f]+(?=[\")])",
+            id => names.GetValueOrDefault(id.Value, id.Value));
+    }
+}
+
+/// <summary>The font of all plots, embedded in this assembly.</summary>
+/// <remarks>System fonts would make the output differ between machines.</remarks>
+internal sealed class EmbeddedFont : IFontResolver
+{
+    /// <summary>The font family; its licence is next to the font file.</summary>
+    public const string Family = "DejaVu Sans";
+
+    private static readonly Lock Gate = new();
+    private static readonly SKData File = Load();
+    private static readonly SKTypeface Measured = SKTypeface.FromData(File);
+    private static bool isRegistered;
+
+    private EmbeddedFont()
+    {
+    }
+
+    /// <summary>Gives the font priority over system fonts. Idempotent.</summary>
+    public static void Register()
+    {
+        lock (Gate)
+        {
+            if (isRegistered) return;
+            Fonts.FontResolvers.Insert(0, new EmbeddedFont());
+            Fonts.Default = Family;
+            isRegistered = true;
+        }
+    }
+
+    public SKTypeface? CreateTypeface(
+        string fontName, FontWeight weight, FontSlant slant, FontSpacing spacing) => Resolve(fontName);
+
+    public SKTypeface? CreateTypeface(string fontName, bool bold, bool italic) => Resolve(fontName);
+
+    /// <summary>The width of a line of text, in pixels.</summary>
+    internal static double WidthOf(string text, float size)
+    {
+        using SKFont font = At(size);
+        return font.MeasureText(text);
+    }
+
+    /// <summary>How many letters of a text fit into a width.</summary>
+    internal static int Fitting(string text, float size, double width)
+    {
+        using SKFont font = At(size);
+        return font.BreakText(text, (float)width);
+    }
+
+    internal static SKFont At(float size) => new(Measured, size);
+
+    private static SKTypeface? Resolve(string name) => name == Family ? SKTypeface.FromData(File) : null;
+
+    private static SKData Load()
+    {
+        using Stream stream = typeof(EmbeddedFont).Assembly.GetManifestResourceStream("DejaVuSans.ttf")
+            ?? throw new FileNotFoundException("The figures' font is not in the assembly.");
+        return SKData.Create(stream);
+    }
+}

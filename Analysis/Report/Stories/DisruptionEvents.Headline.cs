@@ -1,0 +1,144 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using static FlowSim.Analysis.Report.StoryWords;
+using static FlowSim.Analysis.Report.Strings;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+internal sealed partial class DisruptionEvents
+{
+    public string Headline => string.Join(' ', Outcomes()
+        .DefaultIfEmpty(Harmless)
+        .Concat(SizedOutcome.Shortfalls(run).Select(outcome => $"{MetricFormatter.Capitalized(outcome.Clause)}."))
+        .Concat(LoadEvents.Outcome(run))
+        .Concat(PlannedPause())
+        .Concat(LossText.Sentences(run))
+        .Concat(TellFailedScripts()));
+
+    /// <summary>The headline of a run in which nothing went wrong. A story has no divergence window, so it leaves out
+    /// only the nodes that went offline in the last minute.</summary>
+    private string Harmless
+    {
+        get
+        {
+            if (run.Upgrade is not { End: var end }) return "The run did not halt.";
+            int open = UnobservedNode.Of(run, spec, end, new DivergenceWindow(SimTime.Zero, end))
+                .Count(node => node.MayDiverge);
+            return open == 0 ? "The run did not halt, and no node diverged."
+                : $"The run did not halt, but ended before the return of {Count(open, "node")} that could diverge.";
+        }
+    }
+
+    /// <summary>What happened: every symptom, the gravest first, and then what else a reader must know.</summary>
+    private IEnumerable<string> Outcomes()
+    {
+        HashSet<StallCause> told = [];
+        foreach (RunSymptom one in symptoms.Where(one => !one.IsConsequence && !Onset.Contains(Behind(one))))
+        {
+            if (one.Kind is SymptomKind.Halt && Array.Find(Disruptions, Precedes) is var (of, during, _, why, _))
+                yield return $"{of} halted at {words.Time(during.From)}{CauseText.Because(why)}.";
+            yield return MetricFormatter.Capitalized(Clause(one))
+                + (one.Cause is { } cause && told.Add(cause.Cause) ? $"{CauseText.Because(cause)}." : ".");
+        }
+
+        string[] consequences = [.. symptoms.Where(one => one is { IsConsequence: true, FollowsDivergence: false })
+            .GroupBy(one => one.Kind is >= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall)
+            .SelectMany(same => same.Key && same.Count() > 1
+                ? [Joined(same.Select(Stage), "and") + " stalled"]
+                : same.Select(Plain))];
+        if (consequences is not []) yield return $"As a result, {Joined(consequences, "and")}.";
+        if (Divergence() is { } divergence) yield return divergence;
+        if (IsHalted) yield break;
+        if (HealthIndicators.StaysInFallback(run)) yield return "Epoch fallback mode did not end.";
+        if (Main is { } longest && IsToldAsStall(longest) && !IsGrave(longest) && !IsPlanned(longest))
+            yield return Stalled(longest);
+    }
+
+    private string Stalled(Disruption stall)
+    {
+        string where = stall.Of is StalledStage.Collection && IsOfOneCluster(stall) ? " in a cluster" : "";
+        return $"{stall.Of} stalled for {Length(stall)}{where}{CauseText.Because(stall.Obstacle)}.";
+    }
+
+    /// <summary>The first planned pause. If such a pause is the main disruption, the longest other stall follows.
+    /// </summary>
+    private IEnumerable<string> PlannedPause()
+    {
+        if (IsHalted || Array.FindAll(Disruptions, IsPlanned) is not [var first, ..] pauses) yield break;
+        bool isMainPlanned = pauses.Contains(Main);
+        Disruption? sequel = Sequel(first);
+        string more = sequel is not null && (sequel != Main || isMainPlanned)
+            ? $", and then for another {Length(sequel)}"
+            : "";
+        string why = IsAtBoundary(first) ? " at the activation" : ", as planned";
+        yield return $"{first.Of} paused for {Length(first)}{why}{more}.";
+
+        if (isMainPlanned && Disruptions.Where(IsOtherStall).MaxBy(one => Seconds(one).Value) is { } other)
+            yield return Stalled(other);
+
+        bool IsOtherStall(Disruption one) => IsToldAsStall(one) && !IsGrave(one) && one != sequel
+            && !pauses.Any(pause => pause.During.Overlaps(one.During));
+    }
+
+    private IEnumerable<string> TellFailedScripts()
+    {
+        if (!LossText.HasFailedScripts(run)) yield break;
+        string scripts = LossText.SayScripts(LossText.CountFailedScripts(run)).Text;
+        yield return $"{MetricFormatter.Capitalized(scripts)} failed{LossText.WhyScriptsFailed}.";
+    }
+
+    /// <summary>The sentence on diverged nodes; null for none. After a halt, only their crash loop needs one.</summary>
+    private string? Divergence()
+    {
+        string[] nodes = [.. diverged.Select(one => one.Node)];
+        if (symptoms.FirstOrDefault(one => one.FollowsDivergence) is { Nodes: var crashed })
+        {
+            string[] all = [.. nodes.Union(crashed)];
+            string some = crashed.Count < all.Length ? Invariant($"{crashed.Count} of them ") : "";
+            return Sentence($"{words.Nodes(all)} diverged, and {some}then crashed repeatedly");
+        }
+
+        if (IsHalted) return null;
+        if (nodes.Length > 0) return Sentence($"{words.Nodes(nodes)} diverged");
+        bool disagree = run[PipelineMetrics.DivergedExecutors.Name] > 0 || run[PipelineMetrics.ChunkFaults.Name] > 0;
+        return disagree ? "Nodes disagreed on execution results." : null;
+    }
+
+    private static string Stage(RunSymptom stall) => Strings.NameOf(stall.Kind).Split('-')[0];
+
+    private static string Plain(RunSymptom one) => SymptomText.Clause(new SharedSymptom(one.Kind, [one], 1)).Text;
+
+    /// <summary>A symptom, with the details that only a single run has.</summary>
+    private string Clause(RunSymptom one)
+    {
+        string clause = Plain(one);
+        return (one.Kind, Behind(one)) switch
+        {
+            (SymptomKind.Halt, { } halt) when Onset is [var first, ..] =>
+                $"{halt.Of} stalled at {words.Time(first.During.From)} and halted at {words.Time(halt.During.From)}",
+            (SymptomKind.Halt, { During.Until: null } halt) => $"{clause} at {words.Time(halt.During.From)}",
+            (SymptomKind.Halt, { } halt) => $"{clause} for {Length(halt)}",
+            ( >= SymptomKind.Halt and <= SymptomKind.CollectionStall, null) when one.Cause is null =>
+                $"{clause}: {CauseText.Name(default)}",
+            (SymptomKind.IncorrectSeal, _) when FirstIncorrectSeal is var (_, block) =>
+                Invariant($"{clause} for block {block}"),
+            (SymptomKind.Overload, _) when run.Health!.Overloads[0] is var largest =>
+                $"{OverloadText.Clause([largest])} ({OverloadText.Rates(largest)})",
+            (SymptomKind.CrashLoop, _) => $"{clause} ({CrashText.Crashes(one, words.Nodes(one.Nodes, Naming.Short))})",
+            (SymptomKind.NodesBehind or SymptomKind.StuckNodes, _) =>
+                $"{clause} ({words.Nodes(one.Nodes, Naming.Short)})",
+            (SymptomKind.OffSchedule, _) when ScheduleSymptom.FindEpochError(run) is { } missed =>
+                $"{clause}: it ended {FormattedValue.Duration(missed.Magnitude)} {(missed.Value > 0 ? "late" : "early")}, and "
+                + $"cruise control {LiveChangeEvents.StateOfCruiseControl(spec)}",
+            (SymptomKind.OffSchedule, _) when ScheduleDrift.Of([run]) is { } drift =>
+                $"{clause}: views were {MetricFormatter.Percent(Math.Abs(drift))} too "
+                + $"{(drift > 0 ? "long" : "short")}, and "
+                + $"cruise control {LiveChangeEvents.StateOfCruiseControl(spec)}",
+            (SymptomKind.OffSchedule, _) when one.ErrorSeconds is { } error => $"{clause}: "
+                + $"it was still {FormattedValue.Duration(Math.Abs(error))} {(error > 0 ? "late" : "early")} at the end",
+            _ => clause,
+        };
+    }
+}

@@ -1,0 +1,38 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Specs;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The chapters of a run's story on load steps and overloads.</summary>
+internal static class LoadEvents
+{
+    public static IEnumerable<StoryEvent> Of(RunSpec spec, Measurement run) => run.Health is not { } health ? []
+        : [.. Steps(spec, health), .. health.Overloads.SelectMany(Of,
+            (one, chapter) => chapter with { Series = new EventSeries("overloads", IsPartial: true), Episode = one })];
+
+    /// <summary>A sentence on the peak lag, the recovery and the losses; none without load steps.</summary>
+    public static IEnumerable<string> Outcome(Measurement run)
+    {
+        if (run.Health?.Load is null) yield break;
+        if (LoadText.Outcome(metric => run.Find(metric.Name)) is { } sentence) yield return sentence.Text;
+    }
+
+    private static IEnumerable<StoryEvent> Steps(RunSpec spec, Health health) =>
+        from period in spec.Pipeline?.Workload.Periods().Skip(1) ?? []
+        where period.During.From < health.End
+        select new StoryEvent(period.During.From, StoryEventKind.Progress,
+            Invariant($"The request rate changes to {period.CallsPerThousandSeconds / 1e3:0.###} per second."))
+        { Series = new EventSeries("changes of the request rate") };
+
+    private static IEnumerable<StoryEvent> Of(Overload one)
+    {
+        string stage = OverloadText.Stage(one.Stage);
+        yield return new StoryEvent(one.During.From, StoryEventKind.Cause,
+            $"{MetricFormatter.Capitalized(stage)} falls behind "
+            + $"({OverloadText.Rates(one)}){CauseText.Because(one.Obstacle)}.{OverloadText.Workers(one)}");
+        if (one.During.Until is not { } until) yield break;
+        yield return new StoryEvent(until, StoryEventKind.Outcome,
+            $"The backlog of {stage} peaks at {FormattedValue.Duration(one.BacklogSeconds)} of work.");
+    }
+}

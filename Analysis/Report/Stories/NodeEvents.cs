@@ -1,0 +1,259 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Timeline;
+using FlowSim.Specs;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The chapters of a run's story on what nodes and their operators did.</summary>
+/// <remarks>Nodes that do the same thing during the same incident share a chapter.</remarks>
+internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline timeline, StoryWords words)
+{
+    /// <summary>The full story tells a rollout with more waves by role.</summary>
+    private const int MostWaves = 3;
+
+    private const string Repair = "Repair: ";
+
+    private static readonly EventSeries Waves = new("waves", Most: 6), Restarts = new("groups of restarts", Most: 4);
+
+    /// <summary>When operators responded before the end of the halt. Their last response is the one that worked.
+    /// </summary>
+    private SimTime[] Responses => field ??= [.. timeline.Events.Where(OpensIncident)
+        .Select(one => one.At).Where(at => at <= Comparison.RunStalls.HaltOf(run)?.Simulated.During?.Until)];
+
+    /// <summary>Whether a user's procedure restarts nodes, so that their order is what the user studies.</summary>
+    private bool HasProcedure => spec.Upgrade?.Procedures.Any() is true;
+
+    /// <param name="byWave">Whether every wave has a chapter, however many there are.</param>
+    public IEnumerable<StoryEvent> All(bool byWave) =>
+    [
+        .. from same in timeline.Events.GroupBy(Decision)
+           where same.Key is not null
+           from one in same.Index()
+           let kind = one.Item.At == Responses.LastOrDefault() ? StoryEventKind.Outcome : StoryEventKind.Response
+           select new StoryEvent(one.Item.At, one.Index > 0 ? StoryEventKind.Detail : kind, same.Key)
+           { Series = SeriesOf(one.Item) },
+        .. Steps(byWave).GroupBy(one => one.Step with { Block = null }).Select(same => Of([.. same])),
+    ];
+
+    /// <summary>The timeline leaves out a drain's usual steps, and an alert that a diagnosis follows.</summary>
+    private EventSeries? SeriesOf(TimelineEvent decision) => decision.Kind switch
+    {
+        _ when OpensIncident(decision) => new EventSeries("responses of operators"),
+        TimelineEventKind.IncidentNoticed => null,
+        TimelineEventKind.Draining when (DrainStep)decision.Value is DrainStep.Sealed or DrainStep.VerifiersDown => null,
+        _ => new EventSeries("changes of the plan"),
+    };
+
+    private static EventSeries? SeriesOf(Step step, TimelineEventKind kind) => step switch
+    {
+        { IsWave: true } => Waves,
+        { Kind: StoryEventKind.Detail } => null,
+        { Lead: Repair } => new EventSeries("repairs"),
+        _ when kind is TimelineEventKind.Runs or TimelineEventKind.Ending => Restarts,
+        { Kind: StoryEventKind.Plan or StoryEventKind.Progress } => null,
+        _ => EventSeries.Unique,
+    };
+
+    private static string? Decision(TimelineEvent entry) => entry.Kind switch
+    {
+        TimelineEventKind.IncidentNoticed => "An alert reaches the operators.",
+        TimelineEventKind.Diagnosed => $"Operators' diagnosis: {ProcessNotices.Of((IncidentCause)entry.Value)}.",
+        TimelineEventKind.CalledOff => "Operators call off the upgrade.",
+        TimelineEventKind.Sporked => Invariant($"Spork: all nodes stop. The new root is block {entry.Block}."),
+        TimelineEventKind.WaveReviewed => Invariant($"The health gate stops a rollout after wave {entry.Value + 1}."),
+        TimelineEventKind.Draining when (DrainStep)entry.Value is DrainStep.Sealed =>
+            Invariant($"Drain: the last old block, {entry.Block - 1}, is sealed, so verification nodes may restart."),
+        TimelineEventKind.Draining when (DrainStep)entry.Value is DrainStep.SealOverdue =>
+            "Drain: old blocks are still unsealed at the deadline; verification nodes restart anyway.",
+        TimelineEventKind.Draining when (DrainStep)entry.Value is DrainStep.VerifiersDown =>
+            "Drain: the old verification nodes are down, so execution nodes may upgrade.",
+        TimelineEventKind.Draining when (DrainStep)entry.Value is DrainStep.Unannounced =>
+            "Drain: called off, as no version beacon has the boundary; execution nodes restart on the old image.",
+        TimelineEventKind.Draining when (DrainStep)entry.Value is DrainStep.Moved =>
+            Invariant($"Drain: the move of the boundary to block {entry.Block} is sealed."),
+        TimelineEventKind.Draining when (DrainStep)entry.Value is DrainStep.Cancelled =>
+            "Drain: the deletion of the boundary is sealed.",
+        _ => null,
+    };
+
+    private static string Of(Remedy remedy) => remedy switch
+    {
+        Remedy.RollBack => "are rolled back to the sealed state",
+        Remedy.VerifyAgain => "are reset to verify the unsealed chunks again",
+        Remedy.ClearForkEvidence => "have the fork evidence removed",
+        Remedy.EmergencySealing => "enable emergency sealing",
+        Remedy.MoreChunkWorkers => "get more chunk workers",
+        _ => throw new ArgumentOutOfRangeException(nameof(remedy)),
+    };
+
+    private static Step? Of(DrainStep step, ulong? boundary) => step switch
+    {
+        DrainStep.StopSet => new Step(StoryEventKind.Plan, "get a manual stop", boundary),
+        DrainStep.StopResent => new Step(StoryEventKind.Response, "are sent a new stop", boundary),
+        DrainStep.StopLifted => new Step(StoryEventKind.Response, "are sent a stop that is out of reach"),
+        DrainStep.Restarted => new Step(StoryEventKind.Response, "restart to clear the old stop"),
+        DrainStep.StopLost => new Step(StoryEventKind.Response, "lose the manual stop in a restart"),
+        DrainStep.Stopped => new Step(StoryEventKind.Plan, "stop executing, without exiting,", boundary),
+        DrainStep.Paused => new Step(StoryEventKind.Response, "restart with execution paused, to serve chunk data"),
+        DrainStep.AutoUpgrade => new Step(StoryEventKind.Cause, "upgrade automatically, while old verifiers are up"),
+        DrainStep.VerifierOverdue =>
+            new Step(StoryEventKind.Response, "are still on the old image; execution nodes upgrade anyway"),
+        _ => null,
+    };
+
+    private StoryEvent Of((TimelineEvent Entry, Step Step)[] same)
+    {
+        (TimelineEvent first, Step step) = same[0];
+        string[] nodes = words.Names(same.Select(one => one.Entry.Node));
+        SimTime last = same.DistinctBy(one => one.Entry.Node).Last().Entry.At;
+        string where = step.Block is not { } block ? ""
+            : Invariant($"{(same.All(one => one.Step.Block == block) ? "" : ", first")} at block {block}");
+        if (first.Kind is TimelineEventKind.ExecutionFork)
+        {
+            return new StoryEvent(first.At, StoryEventKind.Cause, "From now on, each leader exits when it builds a block, on "
+                + $"conflicting seals{where}: {words.Nodes(nodes, Naming.Short)} by {words.Time(last)}.")
+            { Nodes = nodes, Block = step.Block, Series = EventSeries.Unique };
+        }
+
+        string predicate = where.StartsWith(',') ? step.Predicate.TrimEnd(',') : step.Predicate;
+        string until = last - first.At < Divergence.StageProgress.Tolerance ? "" : $" (the last at {words.Time(last)})";
+        // Restarts matter most at the nodes that execute or verify.
+        bool isAside = step.Kind is StoryEventKind.Plan && spec.Pipeline is not null
+            && !same.Any(one => spec.Nodes[one.Entry.Node].Role is Role.Execution or Role.Verification);
+        StoryEventKind kind = step is { Kind: StoryEventKind.Response, Lead: Repair } ? StoryEventKind.Outcome : step.Kind;
+        return new StoryEvent(first.At, isAside ? StoryEventKind.Progress : kind, Text(Naming.Examples, until))
+        {
+            Gist = Text(Naming.Short, until),
+            Series = SeriesOf(step, first.Kind),
+            Nodes = nodes,
+            Block = step.Block,
+        };
+
+        string Text(Naming naming, string end) =>
+            StoryWords.Sentence(step.Lead + words.Clause(nodes, predicate, naming) + where + end);
+    }
+
+    private IEnumerable<(TimelineEvent Entry, Step Step)> Steps(bool byWave)
+    {
+        int?[] images = new int?[spec.Nodes.Count];
+        (int incident, bool isSporked) = (0, false);
+        ILookup<int, SimTime> starts =
+            timeline.Events.Where(one => one.Kind is TimelineEventKind.Runs).ToLookup(one => one.Node, one => one.At);
+        int decisive = Math.Max(1, Responses.Length);
+        foreach (TimelineEvent entry in timeline.Events)
+        {
+            (int node, int value) = (entry.Node, unchecked((int)entry.Value));
+            if (OpensIncident(entry)) incident++;
+            isSporked |= entry.Kind is TimelineEventKind.Sporked;
+            StoryEventKind repair = Math.Max(1, incident) == decisive ? StoryEventKind.Response : StoryEventKind.Progress;
+            Step? step = entry.Kind switch
+            {
+                TimelineEventKind.Runs when (images[node] ?? value) != value => incident > 0
+                    ? new Step(repair, Restart(value))
+                    {
+                        Lead = value < images[node] ? Repair : "",
+                        Incident = incident,
+                        Role = spec.Nodes[node].Role,
+                    }
+                    : Planned(node, value, entry.At, byWave),
+                TimelineEventKind.Mended => new Step(
+                    (Remedy)value is Remedy.MoreChunkWorkers ? StoryEventKind.Detail : repair, Of((Remedy)value))
+                {
+                    Lead = incident == 0 && HasProcedure ? "" : Repair,
+                    Incident = incident,
+                },
+                TimelineEventKind.Ending when incident == 0 && BeginsOutage(entry, starts[entry.Node]) =>
+                    new Step(StoryEventKind.Progress, "are stopped by operators") { Role = spec.Nodes[node].Role },
+                TimelineEventKind.Restored => new Step(StoryEventKind.Detail, "are restored from a backup"),
+                TimelineEventKind.Bootstrapped when !isSporked && run.Health?.Nodes is null =>
+                    new Step(StoryEventKind.Detail, "join from a snapshot"),
+                TimelineEventKind.Draining when Of((DrainStep)value, entry.Block) is { } taken =>
+                    taken with { Lead = spec.Upgrade?.Drain is null ? "" : "Drain: " },
+                _ => Failure(entry),
+            };
+            if (entry.Kind is TimelineEventKind.Runs) images[node] = value;
+            if (step is not null) yield return (entry, step with { IsAfterReturn = HasReturned(entry) });
+        }
+    }
+
+    /// <summary>A late or restored node repeats the others' steps, but at its own time.</summary>
+    private bool HasReturned(TimelineEvent entry) => (run.Health?.Nodes ?? []).Any(fate =>
+        fate is { Kind: FateKind.Late or FateKind.Restored, IsRandom: false }
+        && fate.Node == spec.Nodes[entry.Node].Name && fate.BackAt <= entry.At);
+
+    private bool OpensIncident(TimelineEvent entry) =>
+        (entry.Kind, spec.Upgrade?.Runbook) is (TimelineEventKind.Diagnosed, _) or (TimelineEventKind.IncidentNoticed, null);
+
+    /// <summary>Whether a planned stop is long, and a disruption begins during it.</summary>
+    private bool BeginsOutage(TimelineEvent stop, IEnumerable<SimTime> starts) =>
+        starts.FirstOrDefault(at => at >= stop.At, timeline.EndedAt) is var back
+        && back - stop.At >= EndedOutages.Shortest
+        && run.Disruptions?.Any(one => one.During.From < back && stop.At < one.During.From + EndedOutages.Shortest)
+            is true;
+
+    private Step? Failure(TimelineEvent entry) => entry.Kind switch
+    {
+        TimelineEventKind.StoppedAtBoundary =>
+            new Step(StoryEventKind.Progress, "stop for a version boundary", entry.Block),
+        TimelineEventKind.OutsideVersionRange => new Step(StoryEventKind.Progress,
+            $"stop with an image that is too {(entry.Value == 1 ? "new" : "old")}", entry.Block),
+        TimelineEventKind.NotInSnapshot =>
+            new Step(StoryEventKind.Trouble, "exit without an entry in the snapshot's identity table"),
+        TimelineEventKind.BeaconKeyMissing => new Step(StoryEventKind.Trouble, "exit without the epoch's beacon key"),
+        TimelineEventKind.UnsupportedVersion =>
+            new Step(StoryEventKind.Trouble, Invariant($"exit without support for version {entry.Value}")),
+        TimelineEventKind.ChunkCrashed => new Step(StoryEventKind.Trouble, "crash on a bug", entry.Block),
+        TimelineEventKind.RefusedToStart => new Step(StoryEventKind.Trouble, "cannot start, as the database schema is too new"),
+        TimelineEventKind.ExecutionFork => new Step(StoryEventKind.Outcome, "exit on conflicting seals", entry.Block),
+        TimelineEventKind.Skipped when (SkipReason)entry.Value is SkipReason.Left =>
+            new Step(StoryEventKind.Trouble, "end the run without the procedure's upgrade"),
+        TimelineEventKind.Skipped => new Step(StoryEventKind.Trouble,
+            $"skip a planned operator action, because {SkippedText.Of((SkipReason)entry.Value)}"),
+        // With an upgrade, the divergence cases say more.
+        TimelineEventKind.Diverged when run.Divergence is null =>
+            new Step(StoryEventKind.Trouble, "exit with a state that differs from the seal", entry.Block),
+        TimelineEventKind.ChunkFault when run.Divergence is null => new Step(StoryEventKind.Trouble, "report chunk faults"),
+        _ => null,
+    };
+
+    /// <summary>A switch of images before any incident: by wave if the rollout has waves, and else by role.</summary>
+    private Step Planned(int node, int image, SimTime at, bool byWave)
+    {
+        Step step = new(StoryEventKind.Plan, Restart(image));
+        var wave = WaveNumbers.Of(spec.Upgrade!.Rollouts, run.Divergence?.Waves ?? [], node, image, at);
+        if (wave is (0, _, _)) return step with { Lead = "Canaries: ", IsWave = true };
+        if (byWave && wave is (_, 1, false)) return step with { Lead = "Rollout: ", IsWave = true };
+        if (wave is (var number, > 1 and var count, var isApart) && (count <= MostWaves || (byWave && !isApart)))
+        {
+            string name = isApart ? $"{spec.Nodes[node].Role} wave" : "Wave";
+            return step with { Lead = Invariant($"{name} {number}: "), IsWave = true };
+        }
+
+        if (HasProcedure)
+            return step with { Role = spec.Nodes[node].Role, Part = ProcedureEvents.PartAt(timeline, at) };
+        if (spec.Nodes[node].Role is not (Role.Execution or Role.Verification)) return step;
+        int activations = run.Upgrade?.Changes.Count(change => change.PassedAt <= at) ?? 0;
+        return step with { Role = spec.Nodes[node].Role, Part = activations };
+    }
+
+    private string Restart(int image) => $"restart on image {spec.Upgrade!.Images[image].Name}";
+
+    /// <summary>What a node does. Steps that differ only in their block share a chapter.</summary>
+    private sealed record Step(StoryEventKind Kind, string Predicate, ulong? Block = null)
+    {
+        public string Lead { get; init; } = "";
+
+        public bool IsWave { get; init; }
+
+        public bool IsAfterReturn { get; init; }
+
+        public int Incident { get; init; }
+
+        /// <summary>The activations, or a procedure's notes, before the step. They tell early nodes from the others.
+        /// </summary>
+        public int Part { get; init; }
+
+        public Role? Role { get; init; }
+    }
+}

@@ -1,0 +1,152 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Timeline;
+using FlowSim.Faults;
+using FlowSim.Specs;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The chapters of a run's story on its plan: injected faults, activations and epochs.</summary>
+internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline timeline, StoryWords words)
+{
+    /// <summary>Later faults give way to other chapters.</summary>
+    private const int MainFaults = 3, MostLinks = 2;
+
+    private static readonly Window Always = new(SimTime.Zero, SimTime.Never);
+
+    private static readonly EventSeries Activations = new("activations");
+
+    public IEnumerable<StoryEvent> All() =>
+    [
+        Start(), .. Late(),
+        .. Faults().OfType<StoryEvent>().Where(one => one.At < timeline.EndedAt).OrderBy(one => one.At)
+            .Select((one, i) => i < MainFaults ? one : one with { Kind = StoryEventKind.Detail }),
+        .. (run.Upgrade?.Changes ?? []).SelectMany(Activation),
+        .. timeline.Events.Where(one => one.Kind is TimelineEventKind.Switchover).Select(Switchover),
+        .. timeline.Events.Where(one => one.Kind is TimelineEventKind.CallRejected).Select(one =>
+            new StoryEvent(one.At, StoryEventKind.Cause, $"{MetricFormatter.Capitalized(timeline.Texts[(int)one.Value])}.")
+            { Series = new EventSeries("rejected governance transactions") }),
+        .. from one in timeline.Events
+           let text = OfChain(one)
+           where text is not null
+           let isActivation = one.Kind is TimelineEventKind.ProtocolVersion && run.Upgrade?.Changes is not [_, ..]
+           select new StoryEvent(one.At, StoryEventKind.Detail, text)
+           { Block = one.Block, Series = isActivation ? Activations : null },
+    ];
+
+    private IEnumerable<StoryEvent> Activation(RuleChange change)
+    {
+        if (change.SealedAt is { } announced)
+            yield return new StoryEvent(announced, StoryEventKind.Detail, $"Image {change.Image} is announced on chain.");
+
+        // If nodes switch at their own times, only a seal shows which rules the network follows.
+        if (change.PassedAt is not { } at || spec.Upgrade!.HasNetworkReference) yield break;
+        string text = Invariant($"Activation: block {change.Height} is finalized under the rules of image ");
+        yield return new StoryEvent(at, StoryEventKind.Plan, $"{text}{change.Image}.")
+        { Block = change.Height, Series = Activations };
+    }
+
+    private StoryEvent Start()
+    {
+        string[] plans = run.Upgrade?.Changes is [_, ..] changes && !spec.Upgrade!.HasNetworkReference
+            ? [.. changes.Select(change => $"the rules of image {change.Image} apply "
+                + (change.Height is { } height ? Invariant($"from block {height}") : "once they are activated"))]
+            : [.. (spec.Upgrade?.Rollouts ?? []).Select(rollout => rollout.Image).Distinct()
+                .Select(image => $"nodes switch to image {spec.Upgrade!.Images[image].Name}, each at its own time")];
+        return new StoryEvent(SimTime.Zero, StoryEventKind.Plan,
+            $"The run starts with {Strings.Count(spec.Nodes.Count, "node")}"
+            + (spec.Protocol is { BeginsInFallback: true } ? ", in epoch fallback mode." : ".")
+            + (plans.Length == 0 ? "" : $" Plan: {string.Join("; ", plans)}."));
+    }
+
+    private IEnumerable<StoryEvent> Late()
+    {
+        if (words.Names(spec.Upgrade?.Late?.Nodes.Members.ToArray() ?? []) is not [_, ..] nodes) yield break;
+        yield return new StoryEvent(SimTime.Zero, StoryEventKind.Plan, $"Late operators: those of {words.Nodes(nodes)}.")
+        { Nodes = nodes };
+        foreach (TimelineEvent back in timeline.Events.Where(one => one.Kind is TimelineEventKind.OperatorReturned).Take(1))
+        {
+            yield return new StoryEvent(back.At, StoryEventKind.Response, "The late operators return.")
+            { Nodes = nodes, Series = EventSeries.Unique };
+        }
+    }
+
+    private IEnumerable<StoryEvent?> Faults() =>
+    [
+        .. spec.Liars.Select(liar =>
+            OfNodes(Always, liar.Nodes.Members.ToArray(), $"are Byzantine ({NoticeText.Words(liar.GetType().Name)})")),
+        OfNodes(Always, [.. NodeSpec.Identities(spec.Nodes).Select(one => one.Index).Where((own, node) => own != node)],
+            "are Byzantine (twins)"),
+        spec.Outages is { } outages ? OfOutages(outages.Nodes, outages.Lasting, isRandom: true) : null,
+        spec.Upgrade?.Operators.Restarts is { Lasting: { } lasting } restarts
+            ? OfOutages(restarts.Nodes, lasting, isRandom: restarts.MeanUptime is not null)
+            : null,
+        .. spec.NodeFaults.Select(fault =>
+            OfNodes(fault.During, fault.Nodes.Members.ToArray(), fault.Effect.Wording.Description)),
+        .. spec.LinkFaults.Where(one => one.Senders.Members.Length > 0 && one.Receivers.Members.Length > 0)
+            .GroupBy(one => (one.During, Effect: NetworkText.EffectOf(one)))
+            .Select(same => OfLinks([.. same], same.Key.Effect)),
+    ];
+
+    /// <summary>Tells outages without a fixed time where the first begins; null if none did.</summary>
+    private StoryEvent? OfOutages(NodeSet nodes, SimDuration lasting, bool isRandom)
+    {
+        if (InjectedOutages.Of(spec, timeline, nodes, lasting) is not [var first, ..] stops) return null;
+        return OfNodes(new Window(first.At, SimTime.Never), [.. stops.Select(stop => stop.Node)],
+            isRandom ? "go offline at random from now on" : "go offline until about the activation");
+    }
+
+    /// <summary>Names the links of faults with one effect. A link and its reverse are told together.</summary>
+    private StoryEvent OfLinks(LinkFault[] same, string effect)
+    {
+        var ends = same.Select(one => (From: one.Senders, To: one.Receivers)).Distinct().ToList();
+        string[] links =
+        [
+            .. from link in ends
+               let reverse = ends.IndexOf((link.To, link.From))
+               where reverse < 0 || reverse >= ends.IndexOf(link)
+               select link.From.Equals(link.To) ? $"among {Side(link.From)}"
+                   : $"from {Side(link.From)} to {Side(link.To, link.From)}{(reverse < 0 ? "" : " and back")}",
+        ];
+        string more = links.Length > MostLinks ? Invariant($", and on {links.Length - MostLinks} more routes") : "";
+        return Injected(same[0].During, $"messages {string.Join(", and ", links.Take(MostLinks))}{more} {effect}",
+            words.Names(same.SelectMany(fault => fault.Senders.Members.ToArray())));
+
+        string Side(NodeSet nodes, NodeSet? others = null) => nodes.Members.Length > 1 && others is not null
+            && Enumerable.Range(0, spec.Nodes.Count).All(node => nodes.Contains(node) != others.Contains(node))
+                ? "all other nodes"
+                : words.Nodes(words.Names(nodes.Members.ToArray()), Naming.Regions);
+    }
+
+    private StoryEvent? OfNodes(Window during, int[] nodes, string predicate) => nodes is [] ? null
+        : Injected(during, words.Clause(words.Names(nodes), predicate, Naming.Regions), words.Names(nodes));
+
+    private StoryEvent Injected(Window during, string what, string[] nodes) => new(during.From, StoryEventKind.Plan,
+        $"Injected fault{(during.Until < timeline.EndedAt ? $", until {words.Time(during.Until)}" : "")}: {what}.")
+    { Nodes = nodes, Series = new EventSeries("injected faults", MainFaults + 1) };
+
+    private StoryEvent Switchover(TimelineEvent one)
+    {
+        (string[] joined, string[] left) = (Become(TimelineEventKind.Member), Become(TimelineEventKind.NoLongerMember));
+        return new StoryEvent(one.At, StoryEventKind.Progress,
+            Invariant($"Switchover: epoch {one.Value} starts with block {one.Block}")
+            + (joined is [] ? "" : $"; {words.Clause(joined, "join")}")
+            + (left is [] ? "." : $"; {words.Clause(left, "leave")}."))
+        {
+            Block = one.Block,
+            Marked = [.. joined, .. left],
+            Series = new EventSeries("switchovers", Most: 2),
+        };
+
+        string[] Become(TimelineEventKind kind) =>
+            words.Names(timeline.Events.Where(any => any.At == one.At && any.Kind == kind).Select(any => any.Node));
+    }
+
+    private static string? OfChain(TimelineEvent one) => one.Kind switch
+    {
+        TimelineEventKind.EpochSetUp => Invariant($"Epoch {one.Value} is set up; its DKG begins."),
+        TimelineEventKind.EpochCommitted => Invariant($"Epoch {one.Value} is committed."),
+        TimelineEventKind.ProtocolVersion => Invariant($"Protocol version {one.Value} is active."),
+        _ => null,
+    };
+}

@@ -1,0 +1,43 @@
+namespace FlowSim.Analysis.Report;
+
+/// <summary>One event of a run's story.</summary>
+/// <param name="At">When it happened, in simulated time.</param>
+/// <param name="Text">Plain text, which may contain users' names.</param>
+internal sealed record StoryEvent(SimTime At, StoryEventKind Kind, string Text)
+{
+    /// <summary>The names of all nodes concerned; the text may list only some.</summary>
+    public IReadOnlyList<string> Nodes { get; init; } = [];
+
+    /// <summary>The height of the block concerned; null for none.</summary>
+    public ulong? Block { get; init; }
+
+    /// <summary>When the nodes' states show what it says. A stall's cause is seen after the last progress.</summary>
+    public SimTime ShownAt { get; init; } = At;
+
+    /// <summary>Whether it tells the cause of what the headline begins with.</summary>
+    public bool IsKey { get; init; }
+
+    /// <summary>The text without its asides.</summary>
+    public string Gist { get; init; } = Text;
+
+    /// <summary>The outcome that a story still names if it omits the chapter; null for none.</summary>
+    public string? Outcome { get; init; }
+
+    /// <summary>Its kind in the timeline; null if only the full story tells it.</summary>
+    public EventSeries? Series { get; init; }
+
+    /// <summary>What it shares with the other chapters of one event, such as a stall and its end.</summary>
+    public object? Episode { get; init; }
+
+    /// <summary>Whether it tells a pause that went as planned.</summary>
+    public bool IsPlanned { get; init; }
+
+    public bool IsTrouble => !IsPlanned && Kind is StoryEventKind.Cause or StoryEventKind.Trouble;
+
+    /// <summary>The nodes that a picture of this chapter highlights.</summary>
+    public IReadOnlyList<string> Marked
+    {
+        get => field ?? (IsTrouble ? Nodes : []);
+        init;
+    }
+}

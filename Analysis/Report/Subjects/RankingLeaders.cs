@@ -1,0 +1,124 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Chooses and orders the leads that an answer tells.</summary>
+internal static class RankingLeaders
+{
+    /// <summary>Whether the answer begins with the runs in which nodes diverged.</summary>
+    public static bool CountsRuns(ScenarioResult result) => result.Subject is AnswerSubject.Risk
+        && (result.RankingMetrics is [] || result.RankingMetrics.Any(IsOfDivergence));
+
+    /// <summary>Whether divergence decides an upgrade's answer, or the halts and incorrect seals that it causes.
+    /// </summary>
+    public static bool IsAboutDivergence(ScenarioResult result)
+    {
+        if (result is not { Divergence: not null, Subject: AnswerSubject.Risk or AnswerSubject.Metrics }) return false;
+        return CountsRuns(result) || result.Decides.Take(1).Any(metric => IsOfDivergence(metric)
+            || metric.Split('-').Contains("diverged")
+            || metric is "halted" or "incorrect-seal" or "halt-or-incorrect-seal");
+    }
+
+    /// <summary>Whether the answer begins with how the leaders stand against the baseline, as none wins alone.
+    /// </summary>
+    public static bool StartsFromBaseline(ScenarioResult result, Decision decision) => !CountsRuns(result)
+        && decision is { Outcome: DecisionOutcome.Inconclusive, Leader: not null } or { Winners.Count: > 1 };
+
+    /// <summary>The leaders, beginning with the set that the answer opens with.</summary>
+    public static string[] Named(ScenarioResult result, Decision decision) =>
+        StartsFromBaseline(result, decision) && decision.Standing.Candidate is { } candidate
+            ? [.. Leaders(result, decision).Prepend(candidate).Distinct()]
+            : Leaders(result, decision);
+
+    public static bool IsOfDivergence(string metric) =>
+        CountsDivergence(metric) || CountedRate.Of(metric) is { Code: null };
+
+    /// <summary>Those in diverged runs, and then the decision's in the order of <c>decides</c>.</summary>
+    public static IEnumerable<MetricLead> Of(ScenarioResult result, Decision? decision)
+    {
+        if (decision is null) return [];
+        string[] order = ReportedMetrics.Deciding(result);
+        IEnumerable<MetricLead> deciding = decision.Leads.Value.Where(lead => IsShown(result, lead)).OrderBy(lead =>
+            (Array.IndexOf(order, PeriodMetrics.Plain(lead.Metric)),
+                PeriodMetrics.Find(lead.Metric)?.Period is not (null or Period.After)));
+        return deciding.Concat(OfRuns(result, decision)).DistinctBy(lead => (lead.Metric, lead.Condition))
+            .OrderBy(lead => lead.Metric != CountedRate.DivergedRuns.Metric);
+    }
+
+    /// <summary>The unbeaten sets, best first. Diverged runs need not rank the sets, but a set does not lead if it has
+    /// significantly more of them than another unbeaten one.</summary>
+    public static string[] Leaders(ScenarioResult result, Decision decision)
+    {
+        string[] unbeaten = [.. decision.Ranking.Where(one => one.Place <= SetPlace.Unbeaten).Select(one => one.Set)];
+        if (!CountsRuns(result) || decision.Outcome is DecisionOutcome.TradeOff) return unbeaten;
+        string[] safest = Array.FindAll(unbeaten, set => !unbeaten.Any(other => DivergesMore(set, other)));
+        return safest is [] ? unbeaten : safest;
+
+        bool DivergesMore(string set, string other) =>
+            result.Conditions.Any(condition => result.DivergedRuns.Between(set, other, condition) is { IsCost: true });
+    }
+
+    private static bool IsShown(ScenarioResult result, MetricLead lead)
+    {
+        if (MetricFormatter.IsWeighted(result, lead.Metric)) return lead.Condition == result.Conditions[0];
+        return PeriodMetrics.Find(lead.Metric)?.Period is not Period.After
+            || SamplePeriods.Of(result, lead.Set, lead.Condition) is not { LacksAfter: true };
+    }
+
+    private static IEnumerable<MetricLead> OfRuns(ScenarioResult result, Decision decision)
+    {
+        bool hasEligible = decision.Ranking.Any(one => one.IsEligible);
+        ILookup<bool, string> isEligible =
+            decision.Ranking.ToLookup(one => one.IsEligible || !hasEligible, one => one.Set);
+        return from condition in CountsRuns(result) ? result.Conditions : []
+               let ordered = isEligible[true].OrderBy(set => AtWorst(set, condition))
+               select MetricLead.Of([.. ordered], [.. isEligible[false]], result.Sets[0],
+                   (set, other) => result.DivergedRuns.Between(set, other, condition)) into lead
+               where lead is not null
+               select lead;
+
+        int AtWorst(string set, string condition) =>
+            PrintedRates.ArmOf(result, set, condition)?.RunsWithDivergence is { } runs ? runs.Events + runs.Censored
+                : int.MaxValue;
+    }
+
+    /// <summary>The sets that the report's conclusion names as better or best.</summary>
+    public static string[] Recommended(ScenarioResult result, Decision decision) =>
+    [
+        .. (Improvement(result, decision) is { } gain ? decision.Winners.Prepend(gain.Set) : decision.Winners)
+            .Distinct(),
+    ];
+
+    /// <summary>
+    /// Finds the best eligible set that beats the baseline, and returns its largest gain; null without such a set.
+    /// </summary>
+    public static Contrast? Improvement(ScenarioResult result, Decision decision) =>
+        Improvers(result, decision) is [var best, ..]
+            ? result.Verdicts.Where(one => (one.Set, one.Reference) == (best, result.Sets[0]) && one.IsGain)
+                .MaxBy(one => (result.IsOfCruiseControl && CruiseMetrics.Leads(one), one.Size))
+            : null;
+
+    /// <summary>The best-ranked eligible sets that beat the baseline.</summary>
+    private static string[] Improvers(ScenarioResult result, Decision decision) =>
+    [
+        .. decision.Ranking.Where(set => set.IsEligible && decision.Beats(set.Set, result.Sets[0]))
+            .GroupBy(set => set.Place, set => set.Set).Take(1).SelectMany(sets => sets),
+    ];
+
+    public static bool CountsDivergence(string metric) => MetricCatalogue.Named(metric) == WindowMetrics.Diverged
+        || ExposureMetrics.IsCount(metric) || RateMetrics.Find(metric) is { Role: Role.Execution };
+
+    /// <summary>The set that a search recommends, possibly the baseline; null for none.</summary>
+    public static string? RecommendedByTune(ScenarioResult result) => result.Tune?.Overall switch
+    {
+        { Advice: TuneAdvice.Keep } => result.Tune.Today,
+        { Advice: TuneAdvice.Change, Set: { } set } when MissOf(result, set) is null && result.MayBeBest(set) => set,
+        _ => null,
+    };
+
+    /// <summary>The first expectation that a set misses; null for none.</summary>
+    public static ResultProblem? MissOf(ScenarioResult result, string set) =>
+        result.Problems.FirstOrDefault(problem => problem.Kind is ProblemKind.ExpectationMissed && problem.Set == set);
+}

@@ -1,0 +1,136 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The metrics that an answer shows, without their periods.</summary>
+internal static class ReportedMetrics
+{
+    /// <summary>Without <c>decides</c>, latencies fill Results up to so many metrics.</summary>
+    private const int FewestUndecided = 2;
+
+    private static readonly string[] UsualInUpgrades =
+        [WindowMetrics.Diverged.Name, WindowMetrics.Halted.Name, WindowMetrics.Paused.Name, WindowMetrics.Actions.Name];
+
+    /// <summary>Those under <c>decides</c>, in the written order.</summary>
+    public static string[] Deciding(ScenarioResult result) =>
+        [.. result.Decides.Concat(result.PrimaryMetrics).Select(PeriodMetrics.Plain).Distinct()];
+
+    /// <summary>Those that answer the scenario's question.</summary>
+    public static string[] Asked(ScenarioResult result) => result.Subject switch
+    {
+        // Clients' waits show the cost of a restart, which a block's finality may miss.
+        AnswerSubject.Price => [.. OfPrice(result).Except(LatencySubject.BlockFinality)],
+        AnswerSubject.Impact when result.IsDisturbed => LatencySubject.OfImpact(result),
+        var subject when subject.IsOfUpgrade() => OfUpgrade(result),
+        _ => OfSets(result),
+    };
+
+    /// <summary>Those that the details add under every condition.</summary>
+    public static string[] Related(ScenarioResult result, string[] asked)
+    {
+        IEnumerable<string> key = result.KeyMetrics.Select(PeriodMetrics.Plain);
+        if (result.Arms.Count > 0) return [.. key.Union(UsualInUpgrades)];
+        return [.. key.Union(LatenciesBeside(asked).Intersect(Estimated(result)))];
+    }
+
+    /// <summary>Those that explain a finality latency among the shown ones, if the network's speed varies.</summary>
+    public static string[] Causes(ScenarioResult result, string[] shown)
+    {
+        bool hasFinality = shown.Any(metric => metric.Contains("finality-p"));
+        if (!hasFinality && result is not { Curve: not null, Arms: [] }) return [];
+        IEnumerable<string> measured = result.Causes.Where(one => one.Estimate is not null).Select(one => one.Metric);
+        return [.. ClientLatencies.BesideFinality.Select(metric => metric.Name).Intersect(measured).Except(shown)];
+    }
+
+    /// <summary>The counts of diverged runs and starts, the deciding metrics, and what explains diverged nodes.
+    /// </summary>
+    public static string[] OfUpgrade(ScenarioResult result)
+    {
+        string[] deciding = [.. Deciding(result).DefaultIfEmpty(ExposureMetrics.Diverged.Name)];
+        List<string> metrics = [.. Counts(result), .. deciding];
+        if (HasExposure(deciding[0])) metrics.Add(ExposureMetrics.Diverged.Name);
+        bool isExplained = HasExposure(deciding[0]) || deciding[0] == CountedRate.DivergedRuns.Metric;
+        if (isExplained && ShowsExposure(result))
+            metrics.AddRange([ExposureMetrics.Starts.Name, ExposureMetrics.Risk.Metric.Name]);
+        return [.. metrics.DistinctBy(metric => ExposureValues.Shown(result, metric))];
+    }
+
+    /// <summary>What some set has measured of the price of an upgrade in which no node can diverge.</summary>
+    public static string[] OfPrice(ScenarioResult result) =>
+    [
+        .. LatencySubject.BlockFinality.Concat([WindowMetrics.Paused.Name, WindowMetrics.Actions.Name])
+            .Where(metric => result.Sets.Any(set => result.Find(metric, set)?.Estimate is not null)),
+    ];
+
+    public static bool IsOfNodes(string metric) =>
+        metric == WindowMetrics.Diverged.Name || metric == ExposureMetrics.Diverged.Name;
+
+    private static bool HasExposure(string metric) =>
+        IsOfNodes(metric) || ExposureMetrics.All.Contains(MetricCatalogue.Named(metric));
+
+    /// <summary>Diverged runs. A comparison that counts no other starts adds its rejoins and node upgrades.</summary>
+    private static IEnumerable<string> Counts(ScenarioResult result)
+    {
+        if (!RankingLeaders.CountsRuns(result)) yield break;
+        yield return CountedRate.DivergedRuns.Metric;
+        if (result.Decision is null || ShowsExposure(result)) yield break;
+        if (result.Decides.Any(metric => RateMetrics.Find(metric) is not null)) yield break;
+        foreach (RatePerCase rate in (RatePerCase[])[RateMetrics.Rejoin, RateMetrics.Upgrade])
+        {
+            if (result.Divergence!.Arms.Any(arm => arm.Of(rate)?.Diverged.Events > 0)) yield return rate.Metric.Name;
+        }
+    }
+
+    private static string[] OfSets(ScenarioResult result)
+    {
+        string[] deciding = Deciding(result), key = [.. result.KeyMetrics.Select(PeriodMetrics.Plain)];
+        if (result.HasDefaultMetric || LoadText.IsAsked(result)) return [.. deciding.Union(key)];
+        if (deciding is not []) return deciding;
+
+        IEnumerable<string> expected = result.Expectations.Select(one => PeriodMetrics.Plain(one.Metric));
+        List<string> named = [.. key.Concat(expected).Except([HealthObserver.Symptoms.Name])];
+        int count = Math.Max(FewestUndecided, named.Count);
+        // The conclusion then names the metric that differs most.
+        string[] differing = key is [] ? [.. result.DifferingMetrics().Take(1)] : [];
+        named.AddRange(differing);
+        return [.. named.Union(LatenciesBeside(named)).Intersect(Estimated(result)).Take(count + differing.Length)];
+    }
+
+    /// <summary>The p99 of each median, and the finality on the same clock.</summary>
+    private static IEnumerable<string> LatenciesBeside(IReadOnlyList<string> metrics) => metrics
+        .Select(name => name.Replace("-p50", "-p99"))
+        .Concat(metrics.Any(ClientLatencies.Has) ? [ClientLatencies.Finality.Name] : LatencySubject.BlockFinality);
+
+    private static IEnumerable<string> Estimated(ScenarioResult result) =>
+        result.Estimates.Concat(result.ClientFinality).Select(one => one.Metric);
+
+    /// <summary>Whether the result counts execution nodes first, and has any.</summary>
+    public static bool CountsExposure(ScenarioResult result) => result.Divergence is { MainRole: Role.Execution } rates
+        && rates.Arms.Any(arm => arm.Exposure is not null);
+
+    /// <summary>Whether Results has exposed starts and their risk: if the scenario names them, or exposure ends by
+    /// itself in all sets.</summary>
+    public static bool ShowsExposure(ScenarioResult result) => CountsExposure(result)
+        && (result.Divergence!.Arms.All(arm => arm.Exposure is null or { IsZero: true } or { IsSplit: true })
+            || result.PrimaryMetrics.Concat(result.Limits.Select(limit => limit.Metric)).Select(MetricCatalogue.Named)
+                .Any(metric => metric == ExposureMetrics.Starts || metric == ExposureMetrics.Risk.Metric));
+
+    public static string MainMetric(ScenarioResult result) => result.RankingMetrics[0];
+
+    /// <summary>The deciding metrics in the written order. A study of divergence begins with the diverged runs.
+    /// </summary>
+    public static IEnumerable<string> OfCurve(ScenarioResult result)
+    {
+        if (result is { Curve: null, Arms: [] }) return result.Decides.DefaultIfEmpty(ArrivalObserver.FinalP50.Name);
+        if (result.Arms is []) return SweepCurve.MetricsOf(result);
+        if (AnswerSubjects.HasNoRisk(result)) return OfPrice(result).Take(1);
+        if (!RankingLeaders.CountsRuns(result)) return result.Decides;
+        return result.Decides.Prepend(CountedRate.DivergedRuns.Metric).Distinct();
+    }
+
+    /// <summary>Whether a verdict is on a latency that a slower network lowers. Outcomes give the clients' instead.
+    /// </summary>
+    public static bool AreLoweredBySlowness(ScenarioResult result) => result.LoweredBySlowness is not []
+        && result.AsksVerdict && Asked(result).Intersect(result.LoweredBySlowness).Any();
+}

@@ -1,0 +1,79 @@
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>One or a few sentences of an answer, with their figures.</summary>
+/// <param name="Label">The label of its row in Assumptions; null for other claims.</param>
+internal sealed record AnswerClaim(Section Section, RichText Content, string? Label = null)
+{
+    public string Sentence => Content.Text;
+}
+
+/// <summary>What some topics say about a result, by <see cref="Section"/>. A null sentence says nothing.</summary>
+internal sealed record AnswerContent
+{
+    public IEnumerable<RichText?> Verdict { get; init; } = [];
+
+    public IEnumerable<RichText?> Evidence { get; init; } = [];
+
+    public IEnumerable<RichText?> Outcomes { get; init; } = [];
+
+    public IEnumerable<RichText?> Reasons { get; init; } = [];
+
+    public IEnumerable<(string Label, RichText? Text)> Assumptions { get; init; } = [];
+
+    public IEnumerable<RichText?> Details { get; init; } = [];
+
+    public IEnumerable<RichText?> Drawbacks { get; init; } = [];
+
+    public IEnumerable<RichText?> Notes { get; init; } = [];
+
+    /// <summary>The sets that the verdict speaks well of.</summary>
+    public IReadOnlyList<string> Favoured { get; init; } = [];
+
+    /// <summary>The codes of the findings whose runs the verdict counts. The outcomes do not count them again.
+    /// </summary>
+    public IReadOnlyList<string> Counted { get; init; } = [];
+
+    public IReadOnlyList<SummaryTable> Tables { get; init; } = [];
+
+    /// <summary>The source of the <see cref="KeyTable"/>; null for the usual one.</summary>
+    public SummaryTable? Key { get; init; }
+
+    /// <summary>Rows for Results with the values that it quotes, if the table there is about something else.</summary>
+    public IReadOnlyList<RichText> Values { get; init; } = [];
+
+    /// <summary>The size of the study; null for the usual wording.</summary>
+    public string? Size { get; init; }
+
+    /// <summary>Appends each section of the second to that of the first.</summary>
+    public static AnswerContent operator +(AnswerContent first, AnswerContent? second) => second is null ? first : new()
+    {
+        Verdict = [.. first.Verdict, .. second.Verdict],
+        Evidence = [.. first.Evidence, .. second.Evidence],
+        Outcomes = [.. first.Outcomes, .. second.Outcomes],
+        Reasons = [.. first.Reasons, .. second.Reasons],
+        Assumptions = [.. first.Assumptions, .. second.Assumptions],
+        Details = [.. first.Details, .. second.Details],
+        Drawbacks = [.. first.Drawbacks, .. second.Drawbacks],
+        Notes = [.. first.Notes, .. second.Notes],
+        Favoured = first.Favoured is [] ? second.Favoured : first.Favoured,
+        Counted = [.. first.Counted, .. second.Counted],
+        Tables = [.. first.Tables, .. second.Tables],
+        Key = first.Key ?? second.Key,
+        Values = [.. first.Values, .. second.Values],
+        Size = first.Size ?? second.Size,
+    };
+
+    /// <summary>Every sentence, in the order of the sections.</summary>
+    public IEnumerable<AnswerClaim> List() =>
+    [
+        .. In(Section.Verdict, Verdict), .. In(Section.Evidence, Evidence), .. In(Section.Outcomes, Outcomes),
+        .. In(Section.Reasons, Reasons),
+        .. Assumptions.SelectMany(row => In(Section.Assumptions, [row.Text], row.Label)),
+        .. In(Section.Details, Details), .. In(Section.Drawbacks, Drawbacks), .. In(Section.Notes, Notes),
+    ];
+
+    private static IEnumerable<AnswerClaim> In(Section section, IEnumerable<RichText?> sentences, string? label = null) =>
+        sentences.Where(sentence => sentence?.Text is [_, ..]).Select(text => new AnswerClaim(section, text!, label));
+}

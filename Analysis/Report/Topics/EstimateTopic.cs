@@ -1,0 +1,78 @@
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.RichText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>What an answer says of the divergence that is estimated from operator schedules.</summary>
+internal static class EstimateTopic
+{
+    public static AnswerContent Of(ScenarioResult result) =>
+        new() { Details = Deciding(result), Notes = Notes(result) };
+
+    /// <summary>Names the study input that most affects the estimated divergence; empty without an estimate.</summary>
+    public static IEnumerable<RichText> Deciding(ScenarioResult result) =>
+        InAnswer(result).Select(Deciding).OfType<RichText>();
+
+    /// <summary>Notes that state the estimates behind the report's conclusion.</summary>
+    private static IEnumerable<RichText> Notes(ScenarioResult result) =>
+        from one in InAnswer(result)
+        let rate = result.Divergence?.Arms
+            .FirstOrDefault(arm => arm.Condition is null && arm.Set == one.Set)
+            ?.Of(Role.Execution)?.Nodes.Rate
+        select EstimateText.Sentence(one, one.Set)
+            + (one.Share < rate?.Low || one.Share > rate?.High
+                ? " That lies outside the simulated rate's 95% CI, by chance or because the network halted or lagged; "
+                    + "quote the simulated rate."
+                : "")
+            + " 'flowsim sensitivity --estimate' ranks its inputs.";
+
+    /// <summary>
+    /// Names the study input that the estimate is most sensitive to, among those that can lower it. Also names the
+    /// input with the widest range, if different. Null if no input moves the estimate beyond its sampling error.
+    /// </summary>
+    public static RichText? Deciding(ScheduleEstimate estimate)
+    {
+        (double written, double noise) = (estimate.Share, 3 * estimate.StandardError);
+        if (estimate.Inputs is not [var widest, ..] || widest.Span(written) <= noise) return null;
+        RichText subject = $"The estimated divergence of {estimate.Set}, {EstimateText.Percent(written)},";
+        RichText raised = Text(widest.Ends(written).High);
+        if (estimate.Inputs.FirstOrDefault(one => written - one.Ends(written).Low.Share > noise) is not { } input)
+            return $"{subject} would rise most with {widest.Called}: {raised}.";
+        (InputLevel low, InputLevel high) = input.Ends(written);
+        return Say($"{subject} {(low.Share <= written / 2 ? "is mostly set by" : "is most sensitive to")} "
+            + $"{input.Called}: "
+            + $"{Text(low)}, {Text(high)}.")
+            + (ReferenceEquals(input, widest) ? "" : Say($" It would rise more with {widest.Called}: {raised}."))
+            + string.Concat(estimate.Inputs.Where(one => one.IsCapped && !ReferenceEquals(one, input))
+                .Select(one => $" The window limits the range of {one.Called}."));
+    }
+
+    /// <summary>A table of the estimate's range per study input, the widest first.</summary>
+    public static SummaryTable Table(ScheduleEstimate estimate) => new(
+        $"Diverged execution nodes under {estimate.Set}: estimates from the schedule "
+            + $"({EstimateText.Percent(estimate.Share)} as written)",
+        ["", "lowest", "highest"],
+        [
+            .. from input in estimate.Inputs
+               let ends = input.Ends(estimate.Share)
+               select EstimateText.Percent(ends.Low.Share).Equals(EstimateText.Percent(ends.High.Share))
+                   ? (RichText[])[input.Name, "no effect", ""]
+                   : [input.Name, Text(ends.Low), Text(ends.High) + (input.IsCapped ? " (the window's limit)" : "")],
+        ], []);
+
+    /// <summary>The same for several sets.</summary>
+    public static SummaryTable TableOfAll(ScheduleEstimate[] all) => new(
+        "Diverged execution nodes: estimates from the schedule", ["", "input", "lowest", "highest"],
+        [
+            .. from one in all
+               from row in Table(one).Cells.Index()
+               let set = row.Index > 0 ? "" : Say($"{one.Set} ({EstimateText.Percent(one.Share)} as written)")
+               select (RichText[])[set, .. row.Item],
+        ], [])
+    { LabelColumns = 2 };
+
+    private static IEnumerable<ScheduleEstimate> InAnswer(ScenarioResult result) =>
+        result.ScheduleEstimates?.Where(one => result.IsOfSets && one.Inputs.Count > 0) ?? [];
+
+    private static RichText Text(InputLevel level) => $"{EstimateText.Percent(level.Share)} {level.Called}";
+}

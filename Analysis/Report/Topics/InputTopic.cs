@@ -1,0 +1,67 @@
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.RichText;
+using static FlowSim.Analysis.Report.Strings;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Summarizes <c>flowsim sensitivity</c> for an upgrade study's inputs.</summary>
+internal static class InputTopic
+{
+    private const string OneAtATime = "Estimates vary one input at a time, and ignore halts.";
+
+    /// <summary>The divergence that is estimated from operator schedules; null if no inputs were varied.</summary>
+    public static AnswerContent? Of(ScenarioResult result)
+    {
+        if (result.Sensitivity?.Inputs is not { } inputs) return null;
+        ScheduleEstimate[] ranked = [.. result.ScheduleEstimates?.Where(one => one.Inputs.Count > 0) ?? []];
+        RichText[] deciding = [.. ranked.Select(one => EstimateTopic.Deciding(one)
+            ?? Say($"No input moves the estimated divergence of {one.Set}, {EstimateText.Percent(one.Share)}."))];
+        string[] reversals = [.. inputs.Reversals.GroupBy(one => one.Set).Select(Reversal)];
+        RichText[] lines = inputs.Estimated.Count > 0 && result.Sets.Count > 1 && reversals.Length == 0
+            ? [.. deciding, "No estimated variant reverses a verdict on divergence."]
+            : [.. deciding, .. reversals];
+        bool leads = result.Runs == 0 || Leads(result);
+        return new AnswerContent
+        {
+            Verdict = leads ? lines : [],
+            Size = result.Runs == 0 ? $"{Count(result.Nodes, "node")}, estimates without runs" : null,
+            // Results has the estimates only if they lead.
+            Details = leads ? [] : deciding,
+            Reasons = leads ? [] : lines.Skip(deciding.Length),
+            Tables = [.. ranked.Select(EstimateTopic.Table)],
+            Key = !leads ? null : ranked.Length > 1 ? EstimateTopic.TableOfAll(ranked)
+                : ranked.Select(EstimateTopic.Table).FirstOrDefault(),
+            Assumptions = [("estimates", ranked.Length > 0 ? OneAtATime : null),
+                .. inputs.Skipped.Select(one => ("variants", (RichText?)$"Skipped {one.Variant}: {one.Reason}."))],
+            Notes = [.. Notes(inputs, ranked.Length > 0)],
+        };
+    }
+
+    /// <summary>Whether the estimates answer the question, as the simulated variants do not cover their inputs. A halt
+    /// or a reversed verdict in those variants matters more.</summary>
+    public static bool Leads(ScenarioResult result) =>
+        result.Sensitivity is { Inputs: { Estimated.Count: > 0 } inputs } varied
+        && (result.Sets.Count > 1 || inputs.Reversals.Count > 0
+            || result.ScheduleEstimates?.Any(one => one.Inputs.Count > 0) is true)
+        && !result.Problems.Any(problem => problem.IsHalt)
+        && varied.Answers.All(one => SensitivityText.Reversal(one) is null);
+
+    private static string Reversal(IGrouping<string, EstimatedReversal> set) =>
+        $"By the estimates, {set.Key} is {SensitivityText.Relation(set.First().Assumed)} {set.First().Reference} "
+        + "in divergence as assumed, but " + string.Join("; ", set.GroupBy(one => one.Verdict).Select(same =>
+            $"{Ordering.NameOf(same.Key)} with {Joined(same.Select(one => one.Variant), "or")}")) + ".";
+
+    private static IEnumerable<string> Notes(VariedInputs inputs, bool hasEstimates)
+    {
+        if (inputs.Estimated.Count > 0)
+        {
+            yield return $"{Count(inputs.Estimated.Count, "variant")} of the study's inputs "
+                + $"need{(inputs.Estimated.Count == 1 ? "s" : "")} no runs. To simulate them, write 'decides: "
+                + "[diverged-execution-share, halted]'.";
+        }
+
+        if (inputs.Simulated.Count > 0 && hasEstimates)
+            yield return $"The verdicts under {Count(inputs.Simulated.Count, "variant")} of the inputs need runs.";
+        yield return "The study's own inputs affect the exit code only if 'assumed' lists them.";
+    }
+}

@@ -1,0 +1,26 @@
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The conclusion if a condition or assumption does not reach every set.</summary>
+internal static class OverrideTopic
+{
+    private static string Answer(ScenarioResult result)
+    {
+        IGrouping<string, string> sets = result.OverriddenConditions.Where(one => one.IsRanked)
+            .GroupBy(one => one.Variant, one => one.Set).First();
+        return $"No verdict: '{sets.Key}' does not reach {OverrideText.Named(sets)}.";
+    }
+
+    /// <summary>Why no set wins, and the verdicts among those that can be ranked; null if all can.</summary>
+    public static AnswerContent? Of(ScenarioResult result) => !result.HasUntestedSet ? null
+        : new AnswerContent
+        {
+            Verdict = [Answer(result)],
+            Evidence =
+            [
+                .. result.Decision!.Ranking.Where(set => set is { IsEligible: true, Beats.Count: > 0 }).Take(1)
+                    .Select(set => $"Among the other sets, {set.Set} beats {OverrideText.Named(set.Beats)}."),
+            ],
+        };
+}

@@ -1,0 +1,115 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.RichText;
+using static FlowSim.Analysis.Report.Strings;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>What an answer says of the periods that do not rank the sets, and of those that runs lack.</summary>
+internal static class PeriodTopic
+{
+    public static AnswerContent Of(ScenarioResult result)
+    {
+        AnswerContent claims = new() { Assumptions = [("schedule", UnjudgedSchedule(result))] };
+        if (OfWholeRun(result) is [_, ..] asked)
+        {
+            string have = asked is [_] ? "has" : "have";
+            return claims with
+            {
+                Reasons = [$"No set is disturbed, so {Joined(asked, "and")} {have} the whole run's value."],
+            };
+        }
+
+        if (SamplePeriods.All(result) is not [_, ..] samples) return claims;
+        if (!result.AsksVerdict || !ShortRuns.Matter(result))
+            return claims with { Tables = result.Subject.IsOfUpgrade() ? PeriodTable.Of(result, samples) : [] };
+        return claims + new AnswerContent
+        {
+            Evidence = [During(result, samples)],
+
+            // These explain a ranking, for which a file with only limits does not ask.
+            Reasons = result.HasDefaultMetric ? [] : [ComparedAtWorst(result, samples), ShortRuns.Sentence(result)],
+            Assumptions = samples.GroupBy(one => one.Condition)
+                .Select(same => ("period", (RichText?)Times(result, [.. same]))),
+        };
+    }
+
+    /// <summary>The metrics with a period that the scenario names, although no set is disturbed.</summary>
+    public static string[] OfWholeRun(ScenarioResult result) =>
+    [
+        .. result.PrimaryMetrics.Union(result.Bounds.Select(one => one.Metric))
+            .Where(metric => PeriodMetrics.Find(metric) is not null && SamplePeriods.AreWholeRuns(result)),
+    ];
+
+    /// <summary>A latency in all its periods, as a row of Results; none if it was not measured.</summary>
+    public static RichText[] Course(SamplePeriods sample, string latency, string where = "")
+    {
+        RichText[] values = [.. RunPeriods.Parts.Where(period => sample.In(latency, period) is not null)
+            .Select(period => Say($"{Value(latency, sample.In(latency, period)!)} {PeriodMetrics.When(period)}"))];
+        string name = MetricFormatter.Capitalized(MetricCatalogue.Named(latency).Called);
+        return values is [] ? [] : [Say($"{name}{where}: {Joined(values, "and")}.")];
+    }
+
+    public static RichText Value(string metric, IntervalEstimate value) =>
+        new MetricFormatter(metric, [value.Value]).Text(value);
+
+    /// <summary>The only set's highest deciding latency during a disturbance, unless that is its conclusion.</summary>
+    private static RichText? During(ScenarioResult result, SamplePeriods[] samples)
+    {
+        if (result is not { Sets.Count: 1, Curve: null, Subject: not AnswerSubject.Impact }) return null;
+        var highestFirst =
+            from latency in LatencySubject.Deciding(result)
+            let metric = PeriodMetrics.In(latency, Period.During).Name
+            where !result.PrimaryMetrics.Contains(metric)
+            from sample in samples
+            let cell = new ResultCells(result).Of(metric, sample.Set, sample.Condition)
+            where cell is not null
+            orderby cell.Figure!.Value descending
+            select Say($"During the {NameOf(sample.Disturbances)}{MetricFormatter.Under(sample.Condition, result)}, "
+                + $"{MetricFormatter.SubjectOf(MetricCatalogue.Named(latency))} {cell.Words}.");
+        return highestFirst.FirstOrDefault();
+    }
+
+    /// <summary>Why the worst two minutes rank the sets; null unless their disturbances differ in length.</summary>
+    private static RichText? ComparedAtWorst(ScenarioResult result, SamplePeriods[] samples)
+    {
+        if (!result.RankingMetrics.Any(PeriodMetrics.IsOfWorst)) return null;
+        return (
+            from sets in samples.Where(sample => sample.DisturbedTime is not null).GroupBy(sample => sample.Condition)
+            let shortest = sets.MinBy(sample => sample.DisturbedTime!.Value.Seconds)
+            let longest = sets.MaxBy(sample => sample.DisturbedTime!.Value.Seconds)
+            where UnequalDisturbances.Differ(shortest.DisturbedTime, longest.DisturbedTime)
+            select Say($"The disturbance lasts {Length(shortest)} with {shortest.Set} and {Length(longest)} with "
+                + $"{longest.Set}, so their worst two minutes are compared.")).FirstOrDefault();
+
+        static RichText Length(SamplePeriods sample) => Notation.Seconds.Text(sample.DisturbedTime!.Value.Seconds);
+    }
+
+    private static string NameOf(IEnumerable<Disturbance> all) =>
+        all.Where(one => one.IsTemporary).Select(one => one.Kind).Distinct().ToArray() is [var only]
+            ? Strings.NameOf(only).Replace('-', ' ')
+            : "disturbances";
+
+    /// <summary>When the periods are under one condition.</summary>
+    private static RichText Times(ScenarioResult result, SamplePeriods[] sets)
+    {
+        double from = sets.Min(one => one.DisturbedFrom)!.Value, until = sets.Max(one => one.DisturbedUntil)!.Value;
+        RichText disturbed = $"Runs{MetricFormatter.Under(sets[0].Condition, result)} are disturbed "
+            + $"{(until - from < 1 ? "at" : "from")} {Notation.Seconds.Range(from, until)}";
+        double[] lengths = [.. sets.Select(one => one.End - one.AfterFrom).OfType<double>()];
+        return lengths is [] ? Say($"{disturbed}.")
+            : Say($"{disturbed}; after covers their last {Notation.Seconds.Range(lengths.Min(), lengths.Max())}.");
+    }
+
+    private static RichText? UnjudgedSchedule(ScenarioResult result)
+    {
+        string[] sets = [.. result.Samples.Where(sample => sample.Runs.Any(ScheduleDrift.IsUnjudged))
+            .Select(sample => sample.Scope.Set!).Distinct()];
+        if (sets is []) return null;
+        bool isAlways = sets.SelectMany(result.SamplesOf).All(sample => sample.Runs.All(ScheduleDrift.IsUnjudged));
+        return $"{(isAlways ? "The" : "Some")} runs{(result.Sets.Count > 1 ? $" of {OverrideText.Named(sets)}" : "")} "
+            + "end too soon after the last change of parameters to judge the schedule. Give them a longer 'duration'.";
+    }
+}

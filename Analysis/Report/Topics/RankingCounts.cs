@@ -1,0 +1,74 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.RichText;
+using static FlowSim.Analysis.Report.Strings;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The sentences on the deciding metrics that Results gives as counts of runs or starts.</summary>
+internal sealed class RankingCounts(ScenarioResult result, DisplayNames names)
+{
+    private DivergenceResult Rates => result.Divergence!;
+
+    public bool HasDivergence => Rates.Arms.Any(arm => arm.RunsWithDivergence.Events > 0);
+
+    /// <summary>The codes of the findings whose counts the sentences give in full.</summary>
+    public string[] Codes => [.. result.Decides.Select(TallyOf).OfType<CountedRate>()
+        .Where(tally => TextOf(tally).IsComplete && !IsZero(tally)).Select(tally => tally.Code).OfType<string>()];
+
+    /// <summary>Null unless Results has the metric as a count.</summary>
+    public CountedRate? TallyOf(string metric) => result.Divergence is null ? null : CountedRate.Of(metric);
+
+    /// <summary>The count of the only set; null if the sentence on a problem has to give them.</summary>
+    public RichText? Of(CountedRate tally)
+    {
+        if (tally.Code is null) return TextOf(tally with { Event = Window(tally) + tally.Event }).Sentences();
+        if (!IsZero(tally)) return TextOf(tally).IsComplete ? TextOf(tally).Sentences() : null;
+        return $"{MetricFormatter.Capitalized(tally.Event)} in no run"
+            + (result.Sets.SelectMany(result.SymptomsOf).Any() ? " within the observed period." : ".");
+    }
+
+    /// <summary>The calculated risks that Results has beside a deciding metric; null for none.</summary>
+    public RichText? CalculatedRisk(string metric)
+    {
+        if (RateBeside(metric) is not { } rate) return null;
+        ResultCells cells = new(result);
+        var risks = (from condition in result.Conditions
+                     from set in result.Sets
+                     let cell = cells.CalculatedRisk(rate, set, condition)
+                     where cell is not null
+                     orderby cell.Figure!.Value
+                     select (Set: set, Condition: condition, cell.Words)).ToArray();
+        if (risks is []) return null;
+        string start = $"The calculated risk {rate.Heading}";
+        if (risks.Length > 1 && risks[0].Words.Equals(risks[^1].Words))
+            return $"{start} is {risks[0].Words} with {names.Sets(risks.Select(one => one.Set))}.";
+        RichText[] ends = [.. risks.Take(1).Union(risks.TakeLast(1)).Select(one => one.Words
+            + (result.Sets.Count > 1 ? $" with {names.Set(one.Set)}" : "")
+            + MetricFormatter.Under(one.Condition, result))];
+        return risks.Length > 2 ? Say($"{start} ranges from {ends[0]} to {ends[1]}.")
+            : Say($"{start} is {Joined(ends, "and")}.");
+    }
+
+    /// <summary>A rate's own cases. Unless some rate decides, the first metric has the exposed starts.</summary>
+    private RatePerCase? RateBeside(string metric)
+    {
+        if (!RankingLeaders.CountsRuns(result)) return null;
+        if (result.Decides.Append(metric).Any(one => RateMetrics.Find(one) is not null))
+            return RateMetrics.Find(metric);
+        bool hasStarts = ReportedMetrics.OfUpgrade(result).Select(RateMetrics.Find).Contains(RateMetrics.ExposedStart);
+        return hasStarts && metric == result.Decides[0] ? RateMetrics.ExposedStart : null;
+    }
+
+    /// <summary>Names the window if starts recur at random, as a longer one adds harmless starts to the total.
+    /// </summary>
+    private string Window(CountedRate tally) => tally.Rate is { DependsOnWindow: true }
+        && Rates.Arms.Any(arm => arm.Returns is null && tally.In(arm) is not null)
+            ? $"within {PeriodText.Length(Rates)}, "
+            : "";
+
+    private bool IsZero(CountedRate tally) => Rates.Arms.All(arm => tally.In(arm) is null or { Events: 0, Censored: 0 });
+
+    private FrequencyText TextOf(CountedRate tally) => new(Rates, tally);
+}

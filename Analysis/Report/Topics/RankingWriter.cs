@@ -1,0 +1,129 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Writes the Answer of a ranked comparison: the decision, what speaks for each leader, and which sets are
+/// ruled out. A study of divergence opens with its counts.</summary>
+/// <param name="result">The result, with the labels of its arms.</param>
+internal sealed class RankingWriter(ScenarioResult result, Decision decision)
+{
+    private readonly MetricLead[] leads = [.. RankingLeaders.Of(result, decision)];
+
+    public DisplayNames Names { get; } = new(result) { LacksKey = !new LimitRange(result).Applies };
+
+    /// <summary>Whether some set is significantly better than another in some metric.</summary>
+    public bool HasVerdict => leads.Any(lead => lead.Wins.Any());
+
+    /// <summary>Whether more seeds could separate a leader from a rival.</summary>
+    public bool NeedsSeeds => leads.SelectMany(lead => lead.Ties)
+        .Any(tie => tie is { Verdict: VerdictKind.Undecided or VerdictKind.Identical, IsEqual: false, CannotDiffer: false });
+
+    /// <summary>Whether the decision is only among the sets that flow-go has.</summary>
+    public bool IsInFlowGo { get; init; }
+
+    /// <param name="drawbacks">What speaks against the leaders; null for nothing.</param>
+    public AnswerContent Write(RichText? drawbacks = null)
+    {
+        var counts = DivergenceCounts.Of(result, Names);
+        List<RichText?> lines = [];
+        if (RankingLeaders.CountsRuns(result))
+            lines.Add(counts?.Text() ?? DivergenceText.Conclusion(UpgradeEvidence.ByLabel(result)));
+
+        // Without a divergence, only the calculated risk says how often to expect one.
+        if (counts is null) lines.AddRange(result.Decides.Select(new RankingCounts(result, Names).CalculatedRisk));
+        if (!IsImpliedBy(counts))
+            lines.Add(new DecisionLine(result, decision, Names) { IsInFlowGo = IsInFlowGo }.Text());
+        LeaderGains gains = new(result, decision) { Counted = counts?.ToldProblems ?? [] };
+        return new AnswerContent
+        {
+            Verdict = lines,
+            Evidence = [.. CollectEvidence(gains), drawbacks, .. ListExcluded(result, decision, Names)],
+            Counted = [.. gains.Counted, .. RankingLeaders.CountsRuns(result) ? ["divergence"] : (string[])[]],
+        };
+    }
+
+    /// <summary>The decision among the sets that flow-go has, if another leads; otherwise null.</summary>
+    public string? NameBestInFlowGo()
+    {
+        if (result.BestInFlowGo is not { Ranking: [{ Place: var place }, ..] } present) return null;
+        if ((NeedsSeeds && !HasVerdict) || place is SetPlace.MissingRuns or SetPlace.LimitUnconfirmed) return null;
+        return place <= SetPlace.Unbeaten && NameChoiceOfHarms(present) is { } choice
+            ? $"{DecisionLine.InFlowGo}{choice}."
+            : new DecisionLine(result, present, Names) { IsInFlowGo = true }.Text();
+    }
+
+    /// <summary>Names the two harms between which users must choose, if a set leads only because the incorrect seals
+    /// of a rival rule that out, and is significantly worse than the rival otherwise; null if not.</summary>
+    private string? NameChoiceOfHarms(Decision present)
+    {
+        string leader = present.Ranking[0].Set;
+        IReadOnlyList<string> ruledOut = present.At(SetPlace.SealsIncorrectly);
+        Contrast? loss = result.Verdicts.Concat(result.Verdicts.Select(one => one.Reversed))
+            .Where(one => one.Set == leader && ruledOut.Contains(one.Reference))
+            .Where(one => one.IsCost && result.RankingMetrics.Contains(one.Metric))
+            .MaxBy(one => one.Size);
+        if (loss is null) return null;
+        string harm = loss.Metric == WindowMetrics.Halted.Name ? "halts more often"
+            : $"is worse in {result.Labelled(loss.Metric).Called}";
+        return $"incorrect seals rule out {loss.Reference}, but {leader} {harm}";
+    }
+
+    /// <summary>The values behind the decision. Without limits, a swept parameter has its whole curve.</summary>
+    private IEnumerable<RichText> CollectEvidence(LeaderGains gains)
+    {
+        if (result.Sweep is not { } sweep || new LimitRange(result).Applies) return gains.Lists(Names);
+        // A curve is of the base case, and lacks the sets that are listed beside the sweep.
+        bool showsAllSets = result.Conditions.Count == 1 && sweep.Sets.Count == result.Sets.Count;
+        CurveText curve = new(result) { NamesAxis = Names.LacksKey };
+        Names.LacksKey = false;
+        return showsAllSets ? curve.Sentences : curve.Sentences.Concat(gains.Lists(Names));
+    }
+
+    /// <summary>Whether the leaders are just the sets in which no node diverged.</summary>
+    private bool IsImpliedBy(DivergenceCounts? counts)
+    {
+        if (counts is null) return false;
+        string[] leaders = RankingLeaders.Leaders(result, decision);
+        bool isSettled = decision.Outcome is DecisionOutcome.Winner || IsTieOfSpared();
+        return isSettled && leaders.ToHashSet().SetEquals(counts.Spared) && leaders.All(result.MayBeBest);
+
+        // The counts also say all if the baseline is among several spared sets, and only sets that diverged are beaten.
+        bool IsTieOfSpared() =>
+            decision is { Outcome: DecisionOutcome.Inconclusive or DecisionOutcome.Equivalent, Gains: [] }
+            && NoVerdict.Obstacle(result, decision) is null && leaders.All(BeatsEligibleSet);
+
+        bool BeatsEligibleSet(string set) => decision.At(SetPlace.Beaten).Any(other => decision.Beats(set, other));
+    }
+
+    /// <summary>The Answer's lines on the sets that do not qualify, or not in every run. Bounds has the values.
+    /// </summary>
+    public static IEnumerable<string> ListExcluded(ScenarioResult result, Decision decision, DisplayNames names)
+    {
+        LimitRange range = new(result);
+        if (ListReasons(place => place >= SetPlace.BreaksLimit) is [_, ..] ruledOut)
+            yield return $"Ruled out: {ruledOut}";
+        if (ListReasons(place => place is SetPlace.LimitUnconfirmed) is [_, ..] open)
+            yield return $"Not shown to qualify: {open}";
+        string[] breaking =
+            [.. RankingLeaders.Leaders(result, decision).Where(set => LimitText.RarelyBroken(result, set).Any())];
+        if (breaking is not []) yield return $"Some runs break a limit with {names.Sets(breaking)}.";
+
+        // The range of a sweep has already said which of its levels break a limit.
+        string ListReasons(Func<SetPlace, bool> isListed) => string.Join("; ",
+            from placed in decision.Ranking
+            where isListed(placed.Place) && (placed.Place > SetPlace.BreaksLimit || !range.Tells(placed.Set))
+            group placed.Set by ExplainExclusion(result, placed) into sets
+            select $"{(sets.Count() == result.Sets.Count ? "every set" : names.Sets(sets))} ({sets.Key})");
+    }
+
+    private static string ExplainExclusion(ScenarioResult result, PlacedSet set)
+    {
+        if (set.Place is SetPlace.SealsIncorrectly) return "incorrect seals";
+        if (set.Place is SetPlace.Halts) return set.HarmKinds.Contains(Harm.Halt) ? "halt" : "halt, fork or violation";
+        if (LimitText.Of(result, set.Set).FirstOrDefault() is not { } limit) return "limits";
+        return $"limit on {result.Labelled(limit.Metric).Called}{MetricFormatter.Under(limit.Condition, result)}";
+    }
+}

@@ -1,0 +1,213 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.DivergenceText;
+using static FlowSim.Analysis.Report.RichText;
+using static FlowSim.Analysis.Report.RareCauseText;
+using static FlowSim.Analysis.Report.Strings;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The summary of a study that is stratified on a rare event. Every count names its stratum.</summary>
+internal static class RareCauseTopic
+{
+    /// <summary>
+    /// The number of events that puts the ends of a 95% CI within about a factor of two of each other.
+    /// </summary>
+    private const int PreciseEvents = 35;
+
+    /// <summary>A probability range with both ends in the same notation.</summary>
+    public static RichText Range(IntervalEstimate risk) =>
+        FormattedValue.Of(risk, risk is { Low: < 0.01, High: < 0.1 } ? Notation.OneIn : Notation.RareRisk).Ends(UnitAt.Both)!;
+
+    public static AnswerContent Of(RareCauseResult result)
+    {
+        if (result.Screening is not null) return new OrderingRiskText(result).Of();
+        DivergenceResult first = result.Samples[0].Result;
+        string[] strategies = [.. result.Risks.Select(risk => risk.Strategy).Distinct()];
+        return new AnswerContent
+        {
+            Verdict = [Answer(result, strategies)],
+            Size = $"{NetworkText.Size(first)}, "
+                + (strategies.Length > 1 ? Invariant($"{strategies.Length} strategies, ") : "")
+                + Joined(result.Samples.Select(sample =>
+                    $"{Count(sample.Runs.DistinctBy(run => run.Seed).Count(), "seed")} "
+                    + Where(result, sample.Stratum)), "and") + CompressionText.Size(first),
+            Assumptions = Precision(result).Select(text => ("seeds", (RichText?)text)),
+            Details = [.. WithoutCause(result, strategies)],
+            Evidence = [.. OtherCauses(result)],
+            Key = result.Risks.Count == 0 ? null : Key(result, strategies),
+            Tables = [.. Enum.GetValues<Stratum>().Where(stratum => result.Risks.Any(risk => risk.Stratum == stratum))
+                .Select(stratum => Table(result, stratum, strategies))],
+            Drawbacks = [.. Drawbacks(first)],
+            Notes = [.. Notes(result), .. first.OtherAssumptions],
+        };
+    }
+
+    /// <summary>
+    /// States the risk per upgrade. Also mentions divergence that occurs without the rare event, so that a small risk
+    /// does not read as safety.
+    /// </summary>
+    private static RichText Answer(RareCauseResult result, string[] strategies)
+    {
+        StratumRisk[] risks = [.. result.Risks.Where(risk =>
+            risk is { Stratum: Stratum.WithCause, Outcome: RiskOutcome.Divergence })];
+        if (risks.Length == 0) return $"No screened run {Where(result, Stratum.WithCause)} has a result.";
+        string[] anyway = [.. strategies.Where(strategy => Anyway(result, strategy) is not null)];
+        risks = [.. risks.Where(risk => !anyway.Contains(risk.Strategy))];
+        if (risks.Length == 0)
+            return $"Nodes diverge even {Where(result, Stratum.WithoutCause)}, under {Joined(anyway, "and")}.";
+        string what = $"Risk per upgrade that {Happens(result.Event, result.Role)} and a node diverges: ";
+        RichText each = RichText.Join("; ",
+            risks.Select(risk => Say($"{Qualified(result, risk.Strategy)} {SizeOf(result, risk)}")));
+        string others = anyway.Length == 0 ? ""
+            : $"; {Joined(anyway, "and")} diverge{(anyway.Length == 1 ? "s" : "")} anyway";
+        return $"{what}{each}{others}.";
+    }
+
+    /// <summary>A strategy's name, marked if flow-go lacks it.</summary>
+    public static string Qualified(RareCauseResult result, string strategy) => result.Samples
+        .SelectMany(sample => sample.Result.Arms).Where(arm => arm.Name == strategy)
+        .Select(ArmLabels.Qualified).FirstOrDefault(strategy);
+
+    public static RichText SizeOf(RareCauseResult result, StratumRisk risk) =>
+        (risk.Events, result.IsTruncated || risk.UnfinishedRuns > 0) switch
+        {
+            ( > 0, var isBound) => (isBound ? "at least " : "") + Likelihood(risk.Risk.Value),
+            (_, true) => "unknown",
+            _ when risk.Risk.High is >= 0.01 and <= 0.995 => OrderingRiskText.Below(risk),
+            _ => Say($"below {Likelihood(risk.Risk.High!.Value)}"),
+        };
+
+    /// <summary>The denominator in which a stratum's risks are given, as in "per 1,000 upgrades".</summary>
+    public static double Per(RareCauseResult result, Stratum stratum)
+    {
+        double per = 100;
+        while (per * result.WeightOf(stratum) < 10 && stratum == Stratum.WithCause) per *= 10;
+        return per;
+    }
+
+    public static StratumRisk? Anyway(RareCauseResult result, string strategy) =>
+        result.Find(strategy, Stratum.WithoutCause, RiskOutcome.Divergence) is { Events: > 0 } risk ? risk : null;
+
+    private static IEnumerable<RichText> Precision(RareCauseResult result)
+    {
+        foreach (StratumRisk risk in result.Risks.Where(risk => Anyway(result, risk.Strategy) is null
+            && risk is { Stratum: Stratum.WithCause, Outcome: RiskOutcome.Divergence, Events: > 0 }))
+        {
+            yield return Say($"95% CI under {risk.Strategy}: {Range(risk.Risk)}, ")
+                + Invariant($"from {risk.Events} of {Count(risk.Runs, "run")}.")
+                + (risk.Risk.High > 4 * risk.Risk.Low
+                    ? Invariant($" About {PreciseEvents * risk.Runs / risk.Events} seeds would narrow it to a factor ")
+                        + "of two."
+                    : "");
+        }
+    }
+
+    private static IEnumerable<RichText> WithoutCause(RareCauseResult result, string[] strategies)
+    {
+        string without = Where(result, Stratum.WithoutCause);
+        foreach (StratumRisk risk in strategies.Select(strategy => Anyway(result, strategy)).OfType<StratumRisk>())
+        {
+            yield return Invariant($"Under {risk.Strategy}, nodes diverged in {risk.Events} of ")
+                + $"{Count(risk.Runs, "run")} {without}: the {Strings.NameOf(result.Event)} is not its only risk.";
+        }
+    }
+
+    private static IEnumerable<RichText> OtherCauses(RareCauseResult result)
+    {
+        string without = Where(result, Stratum.WithoutCause);
+        StratumRisk[] clean = [.. result.Risks.Where(risk =>
+            risk is { Stratum: Stratum.WithoutCause, Outcome: RiskOutcome.Divergence, Events: 0, UnfinishedRuns: 0 })];
+        if (clean.MaxBy(risk => risk.Risk.High) is { } widest)
+        {
+            yield return $"Under {Joined(clean.Select(risk => risk.Strategy), "and")}, no node diverged in "
+                + $"{Count(widest.Runs, "run")} {without}. The risk from other causes may still be up to "
+                + $"{OrderingRiskText.FigureOf(widest).UpperEnd} (95% CI).";
+        }
+        else if (result.Risks.All(risk => risk.Stratum == Stratum.WithCause))
+        {
+            yield return $"No run {without} has a result, so nodes may also diverge anyway.";
+        }
+    }
+
+    /// <summary>The runs with the cause, and then the risks of both strata as the Answer gives them.</summary>
+    private static SummaryTable Key(RareCauseResult result, string[] strategies)
+    {
+        SummaryTable table = Table(result, Stratum.WithCause, strategies);
+        return table with
+        {
+            Cells =
+            [
+                .. table.Cells, Row(Stratum.WithCause, risk => SizeOf(result, risk)),
+                Row(Stratum.WithoutCause, risk => Say($"{risk.Events}/{risk.Runs}: {Share(risk)}")),
+            ],
+        };
+
+        RichText[] Row(Stratum stratum, Func<StratumRisk, RichText> cell) =>
+        [
+            $"per upgrade: divergence {Where(result, stratum)}",
+            .. strategies.Select(one =>
+                result.Find(one, stratum, RiskOutcome.Divergence) is { } risk ? cell(risk) : "-"),
+        ];
+
+        static RichText Share(StratumRisk risk) => OrderingRiskText.FigureOf(risk).Compact;
+    }
+
+    private static SummaryTable Table(RareCauseResult result, Stratum stratum, string[] strategies)
+    {
+        bool isWith = stratum == Stratum.WithCause;
+        double per = Per(result, stratum);
+        (RiskOutcome Outcome, string Label)[] rows =
+        [
+            (RiskOutcome.Divergence, "any divergence"),
+            .. isWith ? [(RiskOutcome.AttributedDivergence, $"from the {Strings.NameOf(result.Event)}")]
+                : ((RiskOutcome, string)[])[],
+            (RiskOutcome.IncorrectSeal, "incorrect seal"),
+            (RiskOutcome.Halt, "halted"),
+        ];
+        return new SummaryTable(
+            Invariant($"Runs {Where(result, stratum)}, and risk per {per:N0} upgrades (95% CI)"),
+            ["", .. strategies.Select(strategy => Qualified(result, strategy))],
+            [
+                .. rows.Select(row => (RichText[])
+                    [row.Label, .. strategies.Select(one => Cell(result.Find(one, stratum, row.Outcome)))]),
+            ], []);
+
+        RichText Cell(StratumRisk? risk) => risk is not { Risk: { Low: not null, High: not null } } ? "-"
+            : Say($"{risk.Events}/{risk.Runs}: {FormattedValue.Of(risk.Risk, Notation.TwoDigits("", per)).Compact}");
+    }
+
+    private static IEnumerable<string> Notes(RareCauseResult result)
+    {
+        string name = Strings.NameOf(result.Event);
+        DivergenceWindow window = result.Samples[0].Result.Window;
+        yield return $"Seeds are screened: {Occurrence(result.Event, result.Role, result.Probability)}, from "
+            + CompressionText.Range(window.From, window.LastEntry) + " of a run. A risk is the share of runs "
+            + $"times the probability of having, or not having, that {name}.";
+        yield return $"\"Any divergence\" includes nodes that would have diverged anyway; \"from the {name}\" counts "
+            + $"only divergences that belong to a {name} in that role.";
+        if (result.SeedsWithoutCase() is var lacking and > 0)
+        {
+            yield return $"In {Count(lacking, "seed")} the {name} is not a counted case, for example because the node "
+                + "was already offline. These seeds stay in the sample, which keeps the risk unbiased.";
+        }
+
+        if (result.IsTruncated)
+        {
+            yield return $"The risks are lower bounds, because {name}s outside the window could cause a divergence "
+                + "too. Write a longer divergence-window to count them.";
+        }
+
+        foreach (string note in CommonNotes(result)) yield return note;
+    }
+
+    public static IEnumerable<string> CommonNotes(RareCauseResult result)
+    {
+        if (result.Samples.Any(sample => sample.Result.HasImpact))
+            yield return "The impact of the slower release is reported only without 'rare-cause'.";
+
+        if (result.Samples.Any(sample => sample.Stratum is null))
+            yield return "Seeds that were not screened count in no risk.";
+    }
+}

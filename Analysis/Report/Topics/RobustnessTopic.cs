@@ -1,0 +1,150 @@
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.RichText;
+using static FlowSim.Analysis.Report.RobustnessText;
+using static FlowSim.Analysis.Report.Strings;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The summary that <c>flowsim robustness</c> prints.</summary>
+internal static class RobustnessTopic
+{
+    public static AnswerContent Of(ScenarioResult result, ScenarioResult marked)
+    {
+        RobustnessResult robustness = result.Robustness!;
+        AnswerContent claims = new()
+        {
+            Size = $"{NetworkText.Size(result)}, {Count(result.Sets.Count, "set")} x "
+                + $"{Count(robustness.DistinctCases, "case")} x {Count(result.Seeds, "seed")}",
+            Tables = [.. Tables(robustness)],
+            Key = Tables(robustness).FirstOrDefault(),
+        };
+        if (result.Unchanged.NoSetCanDiffer) return claims;
+
+        claims = claims with
+        {
+            Drawbacks = DrawbackText.Lines(result, result.Drawbacks),
+            Assumptions = SensitivityTopic.NotVaried(robustness.NotVaried, robustness.Unfit),
+            Notes = ["A case is a condition with one model variant. A set loses a case if another beats it there, or "
+                + "it breaks a limit or halts."],
+        };
+        if (result.HasUntestedSet) return claims;
+        string[] losers = robustness.Unbeaten.Count == 0 ? [] : [.. robustness.Tested.Except(robustness.Unbeaten)];
+        RichText? assumed = result.Decision is not { } decision ? null
+            : "With the assumed model: "
+                + Join("\n", new RankingWriter(result, decision).Write().List().Select(claim => claim.Content));
+        return claims + new AnswerContent
+        {
+            Verdict = [result.Unchanged.NoSetDiffers && robustness.Unbeaten.Count > 0 ? null
+                : UnchangedText.Untested(result) ?? Answer(marked, robustness.Unbeaten.All(result.MayBeBest))],
+            Favoured = robustness.Robust,
+            Assumptions = [DecisionText.DefaultMetric(result)],
+            Evidence =
+            [
+                result.Drawbacks is [] ? null : new DrawbackSummary(result).Text(),
+                .. losers.Select(set => Say($"{set} {CountLosses(robustness, set, hasValues: false)}.")),
+            ],
+            Details = [assumed, .. losers.Select(set => Say($"{set} {CountLosses(robustness, set)}."))],
+        };
+    }
+
+    /// <summary>The report's conclusion.</summary>
+    private static RichText Answer(ScenarioResult result, bool mayBeBest)
+    {
+        (RobustnessResult robustness, Decision? decision, int seeds) =
+            (result.Robustness!, result.Decision, result.Seeds);
+        string cases = $"{robustness.DistinctCases.ToString(CultureInfo.InvariantCulture)} combinations of condition "
+            + "and model variant";
+        if (robustness.Unbeaten.Count == 0)
+        {
+            string set = robustness.Tested.MinBy(robustness.LostBy)!;
+            (RobustnessCase first, SetLoss loss) = robustness.LossesOf(set).First();
+            string tally = Invariant($"Not robust: {set} loses in {robustness.LostBy(set)} of ")
+                + Count(robustness.DistinctCases, "case");
+            return $"{tally}. It {Loss(loss)} {Where(first)}.";
+        }
+
+        if (decision is null) return Worst(robustness);
+        if (decision.Leader is null) return "No verdict: no set is shown to meet the limits with the assumed model.";
+        if (decision.Unmeasured is [var metric, ..]) return $"No verdict: {DecisionText.NotMeasured(result, metric)}.";
+        if (seeds < decision.FewestSeeds)
+        {
+            return $"No verdict: {Count(seeds, "seed")} cannot show that one set beats another; use at least "
+                + Invariant($"{decision.FewestSeeds}.");
+        }
+
+        IReadOnlyList<string> sets = robustness.Unbeaten;
+        string names = Capped(sets, "and");
+        if (robustness.Cases.Count(one => one.IsUntested) is > 0 and var untested)
+        {
+            return Invariant($"No verdict: not every set is tested in {Count(untested, "case")}. ")
+                + $"No set beats {sets[0]} in the rest.";
+        }
+
+        if (decision.Outcome is DecisionOutcome.Winner)
+        {
+            string best = (mayBeBest ? "best" : "first")
+                + (decision.Gains is [var gain, ..] ? ContrastText.InTypicalRuns(gain) : "");
+            if (sets.Count > 1 && decision.NotRuledOut.Count > 0)
+                return $"Robust: no set beats {sets[0]} in any of {cases}. Others are not yet ruled out.";
+            string rest = sets.Count > 1 ? $"tie for {best}, and no set beats them"
+                : decision.NotRuledOut.Count > 0 ? "is among the leading sets, and no set beats it"
+                : $"is {best}, and no set beats it";
+            return $"Robust: {names} {rest} in any of {cases}.";
+        }
+
+        string unbeaten = $"{(sets.Count == 1 ? "is" : "are")} unbeaten in all {cases}.";
+        return $"No winner: {names} {unbeaten}";
+    }
+
+    /// <summary>
+    /// A table per primary metric: each set in the base case, and under its worst condition and variant.
+    /// </summary>
+    public static IEnumerable<SummaryTable> Tables(RobustnessResult robustness) =>
+        from metric in robustness.WorstCases.GroupBy(worst => worst.Metric)
+        let format = new MetricFormatter(metric.Key, metric.Select(worst => worst.Estimate?.Value))
+        select new SummaryTable($"{MetricFormatter.Capitalized(format.Label)}: "
+                + (format.IsOfWindow ? "means" : "medians unless marked"),
+            ["", "cases lost", "as assumed", "worst case", "where"],
+            [
+                .. metric.Select(worst => (RichText[])
+                [
+                    worst.Set, Invariant($"{robustness.LostBy(worst.Set)}/{robustness.DistinctCases}"),
+                    format.Cell(robustness.Cases[0].Estimates.FirstOrDefault(one =>
+                        (one.Metric, one.Set) == (worst.Metric, worst.Set))?.Estimate),
+                    worst.HaltedRuns > 0 ? Invariant($"halts in {worst.HaltedRuns}/{worst.Runs}")
+                        : format.Cell(worst.Estimate),
+                    MetricFormatter.Heading(worst.Case),
+                ]),
+            ], []);
+
+    /// <summary>A table with a row per condition and model variant, and a column per metric and set.</summary>
+    public static SummaryTable Cases(RobustnessResult robustness)
+    {
+        IReadOnlyList<MetricEstimate> columns = robustness.Cases[0].Estimates;
+        return new SummaryTable("All tested cases: medians unless marked",
+            ["condition", "model variant", .. columns.Select(one => $"{one.Set}: {one.Metric} [{one.Unit}]"), "losers"],
+            [
+                .. robustness.Counted.Select(one => (RichText[])
+                [
+                    MetricFormatter.Heading(one.Condition), one.Variant ?? "as assumed",
+                    .. from column in columns
+                       let own = one.Estimates.FirstOrDefault(there =>
+                           (there.Metric, there.Set) == (column.Metric, column.Set))?.Estimate
+                       select new MetricFormatter(column.Metric, [column.Estimate?.Value, own?.Value]).Cell(own),
+                    string.Join("; ", one.Losses.Select(loss => $"{loss.Set} {Loss(loss)}")),
+                ]),
+            ], []);
+    }
+
+    /// <summary>The sentence on the worst condition and variant, for a scenario with one set.</summary>
+    private static RichText Worst(RobustnessResult robustness)
+    {
+        if (robustness.WorstCases is not [var worst, ..]) return "No primary metric has a worst case.";
+        MetricFormatter format = new(worst.Metric, [worst.Estimate?.Value]);
+        RichText start = Invariant($"In the worst of {Count(robustness.DistinctCases, "case")}, ")
+            + (worst.HaltedRuns > 0 ? Invariant($"the chain halts in {worst.HaltedRuns} of {Count(worst.Runs, "run")}")
+                : Say($"{format.Called} is {(worst.Estimate is { } value ? format.Text(value) : "not measured")}"));
+        return $"{start}, " + $"{Where(robustness.Cases.First(one => one.Name == worst.Case))}.";
+    }
+}

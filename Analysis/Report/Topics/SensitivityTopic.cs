@@ -1,0 +1,179 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static FlowSim.Analysis.Report.RichText;
+using static FlowSim.Analysis.Report.SensitivityText;
+using static FlowSim.Analysis.Report.Strings;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The summary that <c>flowsim sensitivity</c> prints.</summary>
+internal static class SensitivityTopic
+{
+    public static AnswerContent Of(ScenarioResult result, ScenarioResult marked)
+    {
+        SensitivityResult sensitivity = result.Sensitivity!.Without(result.Unchanged);
+        SensitivityAnswer[] answers = InOrder(sensitivity);
+        int tested = answers[0].Variants.Count(one => !one.IsUntested);
+        bool leads = !InputTopic.Leads(result);
+        AnswerContent claims = new()
+        {
+            Size = $"{NetworkText.Size(result)}, {Count(result.Sets.Count, "set")} x "
+                + $"{Count(tested + 1, "model variant")} x {Count(result.Seeds, "seed")}",
+            Tables = [.. answers.Select(Table)],
+            Key = Table(answers[0]),
+        };
+        if (result.Unchanged.NoSetCanDiffer) return claims;
+
+        claims = claims with
+        {
+            Assumptions = NotVaried(sensitivity.NotVaried, sensitivity.Unfit),
+            Notes =
+            [
+                (result.Arms.Count > 0 ? "Shift: the mean of the per-seed changes from the assumed model."
+                    : "Shift: the median of the per-seed changes from the assumed model, which need not equal the "
+                        + "change of the medians.")
+                    + " Only the base case is run; 'flowsim robustness' adds the conditions.",
+                .. sensitivity.Combined.Select(one =>
+                    $"{MetricFormatter.Capitalized(VariedAnswer.Together)}, {one.Name}: "
+                    + $"{string.Join(", ", one.Variants)}."),
+            ],
+        };
+        if (result.HasUntestedSet) return claims;
+
+        return claims with
+        {
+            Verdict = [(leads ? "" : "Among the simulated variants: ") + (UnchangedText.Untested(result)
+                ?? Answer(InOrder(marked.Sensitivity!.Without(result.Unchanged))[0]))],
+            Favoured = answers[0].Reference is not { } reference ? []
+                : [answers[0].Assumed.Verdict is VerdictKind.Worse ? reference : answers[0].Set],
+            Evidence =
+            [
+                leads ? Values(answers[0]) : null, .. Details(answers[0]),
+                .. result.Unchanged.NoVariantDiffers ? [] : answers.Skip(1).Select(Answer),
+                .. Winners(result, sensitivity),
+            ],
+            Details = [leads ? null : Values(answers[0]), .. answers.Select(Spread)],
+        };
+    }
+
+    /// <summary>The per-metric results in report order: reversed verdicts first.</summary>
+    public static SensitivityAnswer[] InOrder(SensitivityResult sensitivity) => [.. sensitivity.Answers
+        .OrderByDescending(one => one.Variants.Any(variant => variant.Reverses))
+        .ThenByDescending(one => one.Variants.Any(variant => variant.MayReverse))
+        .ThenByDescending(one => one.Assumed.Verdict is VerdictKind.Better or VerdictKind.Worse or VerdictKind.Differs)];
+
+    public static IEnumerable<(string, RichText?)> NotVaried(IEnumerable<string> all, IEnumerable<string> unfit) =>
+        from names in all.GroupBy(name => unfit.Contains(name))
+        let why = names.Key ? "they do not fit this network" : "the scenario sets or does not use them"
+        select ("variants", (RichText?)$"Not varied, because {why}: {string.Join(", ", names)}.");
+
+    /// <summary>How the model's assumptions affect one metric of one set.</summary>
+    public static RichText Answer(SensitivityAnswer answer)
+    {
+        string metric = Called(answer);
+        if (answer.Assumed.Estimate is null) return $"No run measured {metric}; name another metric under 'decides'.";
+        string influence = answer.MostInfluential is { } most ? $"is most sensitive to {most}"
+            : "is not shown to shift beyond the margin with any tested assumption";
+        if (answer.Reference is null) return $"{MetricFormatter.Capitalized(metric)} {influence}.";
+
+        bool isTypical = answer.Assumed is { Verdict: VerdictKind.Better or VerdictKind.Worse }
+            && answer.Variants.Append(answer.Assumed).Any(one => one.IsOfMostRuns);
+        string claim =
+            $"{answer.Set} is {(isTypical ? "typically " : "")}{Relation(answer.Assumed)} {answer.Reference}";
+        claim += $" in {metric}";
+        if (answer.Variants.FirstOrDefault(one => one.Reverses) is { } reversed)
+        {
+            return $"The verdict depends on {Subject(reversed)}: {claim} as assumed, but {Verdict(reversed)} with "
+                + $"{reversed.Name}.";
+        }
+
+        if (answer.Variants.FirstOrDefault(one => one.MayReverse) is { } open)
+            return $"The verdict may depend on {Subject(open)}: {claim} as assumed, but {open.Name} may reverse that.";
+        string end = $". The difference {influence}.";
+        if (!answer.Assumed.IsDecided)
+            return $"{answer.Set} vs {answer.Reference} is {Verdict(answer.Assumed)} in {metric}{end}";
+        if (answer.Variants.All(one => one.IsDecided)) return $"{claim} under every tested model variant{end}";
+        if (answer.Variants.FirstOrDefault(one => one.IsUntested) is { } left)
+            return $"{claim} as assumed; {left.Name} is {ContrastText.NotTested}{end}";
+        return $"{claim}; no model variant is shown to reverse that{end}";
+    }
+
+    /// <summary>A row per model variant, the most influential assumption first.</summary>
+    public static SummaryTable Table(SensitivityAnswer answer)
+    {
+        MetricFormatter format = AmountsOf(answer);
+        VariantEffect[] rows = [answer.Assumed, .. answer.Variants];
+        bool isDifference = answer.Reference is not null;
+        string level = rows.Max(one => one.Shift?.Level) is { } known ? Invariant($" ({100 * known:0}% CI)") : "";
+        return new SummaryTable(
+            MetricFormatter.Capitalized(format.Label)
+                + (isDifference ? $", {answer.Set} minus {answer.Reference}" : "")
+                + (answer.Assumed.Estimate?.Statistic is Statistic.Mean or Statistic.Share ? ": means" : ": medians"),
+            ["", isDifference ? "difference" : "value", $"paired shift{level}",
+                .. isDifference ? ["verdict"] : (string[])[]],
+            [
+                .. rows.Select(one => (RichText[])
+                [
+                    one.Name,
+                    one == answer.Assumed && one.Estimate is { } assumed ? format.Of(assumed, isDifference).Wide
+                        : format.Cell(one.Estimate, isDifference),
+                    one.Shift is null ? "" : format.Paired(one.Shift),
+                    .. isDifference ? [Verdict(one)] : (string[])[],
+                ]),
+            ], [])
+        {
+            Tones = [.. rows.Select(one => one.Reverses ? Tone.Bad : Tone.Plain)],
+        };
+    }
+
+    /// <summary>The value as assumed, and its range; null if it was not measured.</summary>
+    public static RichText? Values(SensitivityAnswer answer)
+    {
+        if (answer.Assumed.Estimate is not { } assumed) return null;
+        MetricFormatter format = AmountsOf(answer);
+        return Say($"The {(answer.Reference is null ? "value" : "difference")} is {format.Text(assumed)} as assumed")
+            + (format.Interval(assumed) is { } interval ? Say($" ({interval})") : "")
+            + Say($" and ranges from {Range(answer, null)} over the tested variants.");
+    }
+
+    /// <summary>The range of a single set's value with the assumption that moves it most; null for none.</summary>
+    private static RichText? Spread(SensitivityAnswer answer) =>
+        answer is { Reference: null, Assumed.Estimate: not null, MostInfluential: { } most }
+            ? Say($"With {most}, {Called(answer)} ranges from {Range(answer, most)}.")
+            : null;
+
+    private static IEnumerable<RichText> Details(SensitivityAnswer answer)
+    {
+        if (answer.Reference is null || answer.Assumed.Estimate is null) yield break;
+        // Variants that are conclusive where the scenario's own model is not, or vice versa.
+        VariantEffect[] others = [.. answer.Variants.Where(one =>
+            one.IsDecided != answer.Assumed.IsDecided && !one.MayReverse && !one.IsUntested)];
+        if (others.Length == 0) yield break;
+        yield return answer.Assumed.IsDecided ? Say($"It is inconclusive with {Named(others, one => one.Name)}.")
+            : Say($"{answer.Set} is {Named(others, one => $"{Verdict(one)} with {one.Name}")}.");
+    }
+
+    private static IEnumerable<RichText> Winners(ScenarioResult result, SensitivityResult sensitivity)
+    {
+        Decision? decision = result.Decision;
+        VariantDecision[] others = [.. sensitivity.Decisions.Where(one => one.Winners.Count > 0
+            && !one.Winners.Intersect(decision?.Winners ?? []).Any())];
+        if (decision is not { Winners.Count: > 0 } || others.Length == 0) yield break;
+        yield return $"Leading as assumed: {Joined(decision.Winners, "and")}. Leading instead: "
+            + $"{Named(others, one => $"{Joined(one.Winners, "and")} with {one.Variant}")}.";
+    }
+
+    private static string Subject(VariantEffect variant) =>
+        variant.Assumption is VariedAnswer.Together ? "several assumptions together" : variant.Assumption;
+
+    /// <summary>The range of estimates over one assumption's variants; over all variants if it is null.</summary>
+    public static RichText Range(SensitivityAnswer answer, string? assumption)
+    {
+        IntervalEstimate[] values = [.. answer.Variants.Where(one =>
+                one.Assumption == (assumption ?? one.Assumption))
+            .Append(answer.Assumed).Select(one => one.Estimate).OfType<IntervalEstimate>().OrderBy(one => one.Value)];
+        return $"{AmountsOf(answer).Text(values[0])} to {AmountsOf(answer).Text(values[^1])}";
+    }
+}

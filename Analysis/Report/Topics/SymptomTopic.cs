@@ -1,0 +1,47 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>What limits the counts of symptoms.</summary>
+internal static class SymptomTopic
+{
+    /// <summary>Planned pauses, and the limits of compression.</summary>
+    public static AnswerContent Of(ScenarioResult result) => new()
+    {
+        Assumptions = [("pause", Planned(result)), ("time", Understated(result))],
+    };
+
+    /// <summary>Says how to measure the stalls that compression may shorten or hide, on the run that needs it most.
+    /// </summary>
+    private static string? Understated(ScenarioResult result)
+    {
+        var symptoms = result.Samples.SelectMany(one => one.Symptoms).SelectMany(one => one.Each).ToArray();
+        Measurement[] runs =
+        [
+            .. symptoms.Where(one => one.IsUnderstated).Select(one => one.Run)
+                .OrderByDescending(run => run[WindowMetrics.FinalizationStall.Name]),
+            .. LivenessRow.Of(result).SelectMany(row => row.Runs)
+                .Where(LivenessRow.MayHaveUnseenStall)
+                .OrderByDescending(run => run[WindowMetrics.LateWeight.Name]),
+            .. symptoms.Where(one => one.Kind is >= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall)
+                .Select(one => one.Run).Where(RealLengths.MayHideBackOff),
+        ];
+        // The wait for a late quorum has its real length already.
+        if (runs.OrderBy(run => run.Health is not null && LivenessValues.AwaitsLateQuorum(run)).FirstOrDefault()
+            is not { Key: var key }) return null;
+        const string Caveat =
+            "Compression understates timeout back-off and overlapping downtimes, so real stalls may be much longer.";
+        return result.Arms.Count == 0 ? Caveat
+            : $"{Caveat} To measure them, write 'time-compression: 1' under 'upgrade-study'. That is slow, so run it "
+                + $"with --scenario {Quote.Argument(key.Scenario)} --set {Quote.Argument(key.Set)} "
+                + FormattableString.Invariant($"--seed {key.Seed}");
+    }
+
+    /// <summary>Null without a planned pause of over a minute.</summary>
+    private static string? Planned(ScenarioResult result) =>
+        result.Samples.SelectMany(sample => sample.Runs).All(run => Symptoms.PlannedPause(run) is null) ? null
+            : "A planned pause counts as no symptom.";
+}

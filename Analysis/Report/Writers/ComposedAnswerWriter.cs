@@ -1,0 +1,20 @@
+using System.IO;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Lays out a result's summary for a terminal or as Markdown.</summary>
+internal static class ComposedAnswerWriter
+{
+    /// <summary>Writes a statement as plain text; every paragraph ends with an empty line.</summary>
+    /// <param name="columns">The terminal's width; null if output is redirected.</param>
+    public static void WriteTerminal(TextWriter text, ComposedAnswer statement, int? columns)
+    {
+        AnswerWriter writer = new(text, columns);
+        AnswerParts answer = statement.Parts;
+        writer.Write(answer);
+        writer.Write(statement.Appendix.After(answer));
+    }
+
+    /// <summary>A statement as Markdown, ending with an empty line.</summary>
+    public static string Markdown(ComposedAnswer statement) => MarkdownAnswer.Of(statement);
+}

@@ -1,0 +1,88 @@
+using MathNet.Numerics.RootFinding;
+
+namespace FlowSim.Analysis.Statistics;
+
+/// <summary>The mean of bounded values, with a 95% confidence interval that also holds if most of them are 0.</summary>
+/// <remarks>Gaffke's bound (2005): each end adds the most extreme possible value to the sample, and is a quantile of
+/// the mean under uniform Dirichlet weights. For values of 0 and 1 it is the Clopper-Pearson interval. The added value
+/// stands for rare runs that the sample has missed, which a t or bootstrap interval ignores.</remarks>
+internal static class CensoredMean
+{
+    private const double Tail = (1 - Estimate.Confidence) / 2;
+
+    /// <summary>The mean with its confidence interval; null without values.</summary>
+    /// <param name="values">One value for each independent run, or pair of runs.</param>
+    /// <param name="least">The smallest possible value.</param>
+    /// <param name="most">The largest possible value.</param>
+    public static Estimate? Of(IReadOnlyList<double> values, double least, double most, string unit) =>
+        values.Count == 0 ? null
+            : new Estimate(values.Average(), Low(values, least), High(values, most), unit, values.Count)
+            { IsRange = true };
+
+    /// <summary>The lower end of the mean's confidence interval.</summary>
+    public static double Low(IEnumerable<double> values, double least) =>
+        0 - Upper([.. values.Select(value => -value), -least]);
+
+    /// <summary>The upper end of the mean's confidence interval.</summary>
+    public static double High(IEnumerable<double> values, double most) => Upper([.. values, most]);
+
+    /// <summary>
+    /// An e-value for the mean lying beyond <c>limit</c>, on the side away from <c>worst</c>. Under the null
+    /// hypothesis, it ever reaches K with probability at most 1/K, whatever the distribution.
+    /// </summary>
+    /// <remarks>
+    /// It is a betting e-value: the mean final capital of three bets with constant stakes (Waudby-Smith and Ramdas
+    /// 2024).
+    /// </remarks>
+    public static double Evidence(IReadOnlyList<double> values, double worst, double limit) =>
+        ((double[])[0.2, 0.5, 0.999]).Average(stake => values.Aggregate(1.0, (capital, value) =>
+            capital * (1 - stake + stake * Math.Abs(worst - value) / Math.Max(Math.Abs(worst - limit), 1e-9))));
+
+    /// <summary>
+    /// The total seeds needed for 80% power, if the estimates hold. Null if the difference is within the margin, or
+    /// needs more than <see cref="SeedsNeeded.Most"/>.
+    /// </summary>
+    /// <param name="sample">The differences so far.</param>
+    /// <param name="interval">Their confidence interval.</param>
+    /// <param name="margin">The equivalence margin.</param>
+    /// <param name="evidence">The sequential test's e-value threshold.</param>
+    public static int? SeedsFor(PairedSample sample, Estimate interval, double margin, double evidence)
+    {
+        double effect = Math.Abs(sample.Mean) - margin;
+        double width = sample.Mean < 0 ? interval.High - sample.Mean : sample.Mean - interval.Low;
+        double error = sample.Deviation / Math.Sqrt(sample.N);
+        for (int n = sample.N + 1; effect > 0 && sample.HasError && n <= SeedsNeeded.Most; n += 1 + n / 50)
+        {
+            // The sampling error shrinks as 1/√n, and the allowance for a missed extreme value as 1/n.
+            double ratio = (double)sample.N / n, then = error * Math.Sqrt(ratio);
+            double t = Math.Max(0, effect / then - 0.84);
+            if (2.8 * then + Math.Max(0, width - 1.96 * error) * ratio < effect
+                && (sample.HasSpread ? SequentialTest.Evidence(n, t * t) : SequentialTest.OfSigns(n)) >= evidence)
+                return n;
+        }
+
+        return null;
+    }
+
+    private static double Upper(double[] values)
+    {
+        (double least, double most) = (values.Min(), values.Max());
+        return least == most || double.IsPositiveInfinity(most) ? most
+            : Brent.FindRoot(at => Below(values, at) - (1 - Tail), least, most, 1e-12 * (most - least), 200);
+    }
+
+    /// <summary>The probability that the weighted mean is below a value, by Varsi's recursion (1973).</summary>
+    private static double Below(double[] values, double at)
+    {
+        double[] above = [.. values.Where(value => value >= at).Select(value => value - at)];
+        double[] volumes = new double[above.Length + 1];
+        volumes[0] = 1;
+        foreach (double below in values.Where(value => value < at).Select(value => at - value))
+        {
+            for (int k = 1; k < volumes.Length; k++)
+                volumes[k] = (above[k - 1] * volumes[k] + below * volumes[k - 1]) / (above[k - 1] + below);
+        }
+
+        return volumes[^1];
+    }
+}

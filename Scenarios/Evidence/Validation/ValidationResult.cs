@@ -1,0 +1,151 @@
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Scenarios.Evidence.Validation;
+
+/// <summary>The verdict of a comparison with a reference value.</summary>
+internal enum FigureVerdict
+{
+    /// <summary>Within the margin (two one-sided tests at 5 %; by value if deterministic).</summary>
+    Agrees,
+
+    /// <summary>The 95 % CI or deterministic value lies outside the margin, or a small-sample test rejects.</summary>
+    Differs,
+
+    /// <summary>Inconclusive: needs more runs or more reference data.</summary>
+    Undecided,
+
+    /// <summary>The model was calibrated on this value or on the same data, so agreement is no evidence.</summary>
+    Fit,
+
+    /// <summary>The run and the reference are not comparable, for a known reason: no evidence either way.</summary>
+    Unlike,
+}
+
+/// <summary>A reference value, published or from a closed form.</summary>
+/// <param name="Id">A unique name.</param>
+/// <param name="What">The quantity, with its unit.</param>
+/// <param name="Expected">Its value.</param>
+/// <param name="Margin">The equivalence margin.</param>
+/// <param name="Decimals">Decimals to print.</param>
+internal sealed record Target(string Id, string What, string Source, double Expected, double Margin, int Decimals = 3);
+
+/// <summary>A validation result: a reference value compared with FlowSim's.</summary>
+/// <param name="Target">The reference value.</param>
+/// <param name="Simulated">The mean over runs; n is 1 if deterministic.</param>
+/// <param name="Explanation">Explains a gap, or why this is no evidence; may be empty.</param>
+internal sealed record ValidationResult(Target Target, Estimate Simulated, FigureVerdict Verdict, string Explanation)
+{
+    /// <summary>Compares the mean of independent runs.</summary>
+    public static ValidationResult Of(Target figure, double[] runs, string explanation = "")
+    {
+        Estimate estimate = Estimate.OfMean(runs, "")
+            ?? new Estimate(double.NaN, double.NaN, double.NaN, "", 0);
+        return new ValidationResult(figure, estimate, Judged(figure, runs, estimate), explanation);
+    }
+
+    /// <summary>Compares the mean of two or more runs with a reference that has a sampling error of its own.</summary>
+    /// <param name="reference">The standard error and sample size of the reference value.</param>
+    public static ValidationResult OfSample(Target figure, double[] runs, (double Error, int N) reference)
+    {
+        Estimate estimate = Estimate.OfMean(runs, "")!;
+        (double, int) simulated = (SmallSamples.StandardError(runs, Enumerable.Average), runs.Length);
+        double gap = estimate.Value - figure.Expected;
+        double half = SmallSamples.HalfWidth(1 - 2 * ExpectedMean.Significance, simulated, reference);
+        FigureVerdict verdict = FigureVerdict.Undecided;
+        if (Math.Abs(gap) + half < figure.Margin) verdict = FigureVerdict.Agrees;
+        else if (Math.Abs(gap) - SmallSamples.HalfWidth(Estimate.Confidence, simulated, reference) > figure.Margin)
+            verdict = FigureVerdict.Differs;
+        return new ValidationResult(figure, estimate, verdict, string.Create(CultureInfo.InvariantCulture,
+            $"with the reference's standard error of {reference.Error:F3}, the 90 % CI of the difference is "
+            + $"{gap - half:F3} to {gap + half:F3}"));
+    }
+
+    /// <summary>Compares a proportion of independent runs, by its two-sided 95 % CI.</summary>
+    public static ValidationResult OfShare(Target figure, int successes, int runs, string explanation = "")
+    {
+        Estimate share = Proportion.Of(successes, runs);
+        double low = figure.Expected - figure.Margin;
+        double high = figure.Expected + figure.Margin;
+        FigureVerdict verdict = FigureVerdict.Undecided;
+        if (share.Low >= low && share.High <= high) verdict = FigureVerdict.Agrees;
+        else if (share.Low > high || share.High < low) verdict = FigureVerdict.Differs;
+        return new ValidationResult(figure, share, verdict, explanation) { IsShare = true };
+    }
+
+    /// <summary>The kind of reference; null to use the validation family's default.</summary>
+    public ReferenceKind? Against { get; init; }
+
+    /// <summary>The test's verdict, which marking the value as fitted or not comparable leaves unchanged.</summary>
+    internal FigureVerdict Tested { get; } = Verdict;
+
+    /// <summary>Whether it is a proportion, with an asymmetric CI.</summary>
+    internal bool IsShare { get; init; }
+
+    /// <summary>The measured quantity that it is a value of; null to group it by its source and description.</summary>
+    internal MeasuredQuantity? Quantity { get; init; }
+
+    /// <summary>Tells it from the quantity's other values, such as "p90"; empty for an only value.</summary>
+    internal string Label { get; init; } = "";
+
+    /// <summary>The simulated value, with its CI and n.</summary>
+    public string SimulatedText() => IsShare
+        ? string.Create(CultureInfo.InvariantCulture,
+            $"{Simulated.Value:F2} ({Simulated.Low:F2} to {Simulated.High:F2}, n={Simulated.N})")
+        : Simulated.ToText(Target.Decimals);
+
+    /// <summary>Compares a deterministic value.</summary>
+    public static ValidationResult Exact(Target figure, double value, string explanation = "")
+    {
+        bool isWithin = Math.Abs(value - figure.Expected) <= figure.Margin;
+        return new ValidationResult(figure, new Estimate(value, double.NaN, double.NaN, "", 1),
+            isWithin ? FigureVerdict.Agrees : FigureVerdict.Differs, explanation);
+    }
+
+    /// <summary>Marks a value that the model was calibrated on.</summary>
+    public ValidationResult AsFit() => this with { Verdict = FigureVerdict.Fit };
+
+    /// <summary>Marks a value that a model constant was fitted on.</summary>
+    /// <param name="constant">Names the constant and its data.</param>
+    internal ValidationResult AsFit(string constant) => AsFit() with { Explanation = constant };
+
+    /// <summary>
+    /// Changes the verdict <c>Agrees</c> to <c>Fit</c>, for a value from the same data as a model input. Such a value
+    /// can refute the model, but not support it.
+    /// </summary>
+    /// <param name="reason">Names the input.</param>
+    internal ValidationResult NotIndependent(string reason) => Verdict == FigureVerdict.Agrees ? AsFit(reason) : this;
+
+    /// <summary>Marks the run and the reference as not comparable, whatever the result.</summary>
+    /// <param name="reason">What the run and the reference differ in.</param>
+    internal ValidationResult AsUnlike(string reason) => this with { Verdict = FigureVerdict.Unlike, Explanation = reason };
+
+    /// <summary>Makes it a value of a measured quantity.</summary>
+    internal ValidationResult About(MeasuredQuantity quantity, string label = "") =>
+        this with { Quantity = quantity, Label = label };
+
+    private static FigureVerdict Judged(Target figure, double[] runs, Estimate estimate)
+    {
+        if (!estimate.HasInterval) return FigureVerdict.Undecided;
+        if (ExpectedMean.Of(runs, figure.Expected, figure.Margin, "") is { IsShown: true }) return FigureVerdict.Agrees;
+        bool isOutside = estimate.Low > figure.Expected + figure.Margin
+            || estimate.High < figure.Expected - figure.Margin;
+        return isOutside ? FigureVerdict.Differs : FigureVerdict.Undecided;
+    }
+}
+
+/// <summary>The kind of reference. Only measurements can show that the model matches a real network.</summary>
+internal enum ReferenceKind
+{
+    /// <summary>Verification: does the program do what it is meant to?</summary>
+    Mathematics,
+
+    /// <summary>Conformance: does it reproduce the plots, claims and projections of flow-go's authors?</summary>
+    Authors,
+
+    /// <summary>Validation: does it give what was measured on a real network?</summary>
+    Measurements,
+}
+
+/// <summary>A validation family's results.</summary>
+/// <param name="Notes">More lines of Markdown, such as a table without published counterpart.</param>
+internal sealed record FamilyResult(IReadOnlyList<ValidationResult> Findings, IReadOnlyList<string> Notes);

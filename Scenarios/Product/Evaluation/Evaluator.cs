@@ -1,0 +1,274 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>Computes a scenario's outcome from its runs, without any I/O.</summary>
+internal static class Evaluator
+{
+    /// <summary>Evaluates any scenario except a <c>tune</c> search.</summary>
+    /// <param name="evaluateSets">Evaluates parameter sets; null for <see cref="EvaluateSets"/>.</param>
+    public static ScenarioOutcome Evaluate(ScenarioRuns runs, Func<ScenarioRuns, ScenarioOutcome>? evaluateSets = null)
+    {
+        if (runs.Completed.Count == 0) return CommonOutcome(runs);
+        switch (runs.Scenario)
+        {
+            case { Map: { } map }:
+                return Evaluate(runs, MapReport.Of(runs, map));
+            case { ComparesSets: true }:
+                ScenarioOutcome sets = evaluateSets?.Invoke(runs) ?? EvaluateSets(runs, runs.Judged);
+                // An upgrade study that expands to a grid also gets the grid reports.
+                return runs.Scenario.Grid is null ? sets : sets with { Grid = GridReport.Of(runs, runs.Scenario.Grid) };
+            case { Grid: { } grid }:
+                return Evaluate(runs, GridReport.Of(runs, grid));
+            default:
+                return CommonOutcome(runs);
+        }
+    }
+
+    /// <summary>The outcome of one or more parameter sets.</summary>
+    /// <param name="metrics">Metrics to include besides the usual ones.</param>
+    public static ScenarioOutcome EvaluateSets(ScenarioRuns runs, StudyComparison judged, IEnumerable<string>? metrics = null)
+    {
+        string[] named = [.. runs.ExpectedMetrics, .. metrics ?? [], .. RuleEvaluation.Price(runs)];
+        bool comparesLatencies = runs.Scenario is { Subject.Value: AnswerSubject.Price, Compression: null };
+        string[] added = comparesLatencies ? [.. LatencySubject.BlockFinality.Except(named)] : [];
+        ScenarioOutcome common = CommonOutcome(runs);
+        ResultProblem[] reversals = [.. FindReversals(runs, judged)];
+        ScenarioResult result = SetEvaluation.AddedTo(common.Result, judged, [.. named, .. added]);
+        result = result with
+        {
+            HasStudyDefaults = runs.Scenario.HasStudyDefaults,
+            Problems = [.. result.Problems, .. reversals, .. runs.IsStudy ? [] : SetEvaluation.Overloads(judged)],
+        };
+        if (runs.Scenario.ToldArms is not [])
+            result = SetEvaluation.WithArms(result, judged,
+                [.. runs.Scenario.ToldArms.Select(arm => arm with { IsInFlowGo = IsInFlowGo(arm.Set) })]);
+        else if (result.Subject.IsOfUpgrade())
+            result = result with
+            {
+                BestInFlowGo = SetEvaluation.BestAmong(
+                [.. result.Sets.Where(IsInFlowGo)], result.Decision, judged)
+            };
+        result = result with
+        {
+            HaltRisk = HaltRiskResult.Of(result, judged),
+            DivergedRuns = DivergedRuns.Of(result, judged),
+        };
+        result = SweepEvaluation.AddedTo(result, runs, judged);
+        if (runs.IsStudy) common = common with { Rates = (result, common.Runs) };
+        return common with
+        {
+            Result = result,
+            Judged = judged,
+            Costs = runs.Costs,
+            Complaints = [.. common.Complaints, .. reversals.Select(problem => problem.Detail!)],
+        };
+
+        bool IsInFlowGo(string set) => !common.Result.SetsWithRules.Contains(set)
+            && runs.Divergence?.Arms.FirstOrDefault(arm => arm.Set == set)?.Drawback is null;
+    }
+
+    /// <summary>Evaluates stored runs whose plan is unavailable: per-set metrics and halts only.</summary>
+    /// <remarks>An upgrade gets no divergence estimate or verdict, because only the plan says in which period
+    /// divergences count.</remarks>
+    public static ScenarioOutcome EvaluateStored(IReadOnlyList<Measurement> runs, Criteria criteria)
+    {
+        var judged = StudyComparison.Of(runs, criteria);
+        ScenarioResult sets = SetEvaluation.Of(judged);
+        if (runs.Any(run => run.Upgrade is not null))
+        {
+            sets = sets with { PrimaryMetrics = [], KeyMetrics = [], IsOfCruiseControl = false };
+            sets = sets with { Decision = null, Contrasts = [], Drawbacks = [], Estimates = [] };
+        }
+
+        sets = sets with { Problems = [.. ProblemSearch.OfUnplanned(runs), .. sets.Problems] };
+        return new ScenarioOutcome(sets, runs) { Judged = judged };
+    }
+
+    public static ScenarioOutcome Evaluate(ScenarioRuns runs, MapStudy map)
+    {
+        ScenarioOutcome common = CommonOutcome(runs);
+        WrittenMap written = runs.Scenario.Map!.Text;
+        MapResult cells = MapResult.Of(map) with { IsXSets = written.X.IsSets, IsYSets = written.Y.IsSets };
+        return common with { Result = common.Result with { Map = cells }, Map = map };
+    }
+
+    public static ScenarioOutcome Evaluate(ScenarioRuns runs, GridStudy grid)
+    {
+        ScenarioOutcome common = CommonOutcome(runs);
+        ScoreResult[] scores = [.. grid.Scoreboard.Select(score =>
+            new ScoreResult(score.Criterion, score.Strategy, score.Verdict, score.Met, score.Seeds))];
+        if (runs.Scenario.OrderingArms.Count > 0)
+        {
+            LimitationsResult table = LimitationsEvaluation.Of(runs, grid);
+            RunExample? example = table.Mechanisms.First(mechanism => mechanism.Name == table.Subject)
+                .Orderings.MaxBy(ordering => ordering.Outcome)?.Run;
+            return common with
+            {
+                Result = common.Result with { Scoreboard = scores, Limitations = table },
+                Example = example is null ? common.Example : new RunKey(runs.Scenario.Name, example.Set, example.Seed),
+            };
+        }
+
+        return common with { Result = common.Result with { Scoreboard = scores }, Grid = grid };
+    }
+
+    /// <summary>Builds the parts common to all kinds of outcome.</summary>
+    public static ScenarioOutcome CommonOutcome(ScenarioRuns runs)
+    {
+        BoundEvaluation bounds = new(runs);
+        ScenarioResult result = CreateCommonResult(runs, bounds);
+        Measurement[] measured = runs.Measured;
+        return new ScenarioOutcome(result, measured)
+        {
+            On = runs,
+            Rates = (runs.Divergence is null ? null : result with { PlannedSubject = AnswerSubject.Risk }, measured),
+            Complaints = bounds.Complaints,
+            Example = (result.RareCause is { } risks ? risks.ExampleRun() : FindTroubledRun(runs))
+                ?? measured.FirstOrDefault()?.Key,
+        };
+    }
+
+    /// <summary>Builds the parts common to all results: study size, problems and divergence rates.</summary>
+    private static ScenarioResult CreateCommonResult(ScenarioRuns runs, BoundEvaluation bounds)
+    {
+        Scenario scenario = runs.Scenario;
+        ScenarioRuns[] byCondition = [runs, .. runs.In(scenario.Conditions)];
+        string[] conditions = [scenario.Condition, .. byCondition.Skip(1).Select(variant => variant.Scenario.World!)];
+        return RareCauseEvaluation.Over(runs, new ScenarioResult
+        {
+            Scenario = scenario.Name,
+            Question = scenario.Question,
+            Descriptions = scenario.Descriptions,
+            SetValues = scenario.DifferingValues?.Value,
+            LargeOperators =
+                [.. byCondition.SelectMany(variant => LateSelection.Large(variant.Completed.Select(run => run.Run)))],
+            Premises = ListPremises(runs),
+            Levels = SimulatedLevels.Of(scenario),
+            NameParts = SweepFactors.NamePartsIn(scenario),
+            PlannedSubject = scenario.Subject?.Value,
+            IsStudy = scenario.IsStudy,
+            HasByzantineNodes = byCondition.SelectMany(variant => variant.Completed, (_, run) => run.Run.Spec)
+                .Any(spec => spec.Liars is not [] || spec.Nodes.Any(node => node.TwinOf is not null)),
+            Nodes = scenario.Nodes.Count,
+            Networks =
+                [.. byCondition.SelectMany(variant => variant.Scenario.NodeLists).Select(NetworkSize.From).Distinct()],
+            Seeds = runs.Completed.Select(run => run.Run.Spec.Seed).Distinct().Count(),
+            SeedsWithOutage = CountSeedsWithOutage(runs),
+            Runs = byCondition.Sum(variant => variant.Completed.Count),
+            PlannedRuns = byCondition.Sum(variant => variant.Planned),
+            Sets = [.. scenario.Sets.Select(set => set.Name)],
+            Conditions = conditions,
+            FaultPeriods = FaultPeriods.Of(conditions.Zip(byCondition)),
+            Problems = ProblemSearch.Of(runs, bounds),
+            Samples = [.. runs.Samples],
+            Control = runs.Control is { } control ? EvaluateControl(control) : null,
+            OverriddenConditions = [.. runs.Cancelled],
+            Unchanged = UnchangedSearch.Of(runs),
+            Caveats = PlanCaveats.Of(byCondition.Concat(runs.In(scenario.Challenge))
+                .Select(variant => variant.Completed.Select(run => run.Run))),
+            IdleKeys = scenario.IdleKeys?.Value ?? [],
+            IgnoredFlags = [.. scenario.IgnoredFlags.Concat(runs.Others.SelectMany(
+                variant => variant.Scenario.IgnoredFlags.Except(scenario.IgnoredFlags),
+                (variant, flag) => $"Under '{variant.Scenario.World}': {flag}"))],
+            SetsWithRules = RuleEvaluation.Sets(runs),
+            SetsWithLeaderOnlyFinality = RuleEvaluation.LeaderOnlyFinality(scenario),
+            RuleRollouts = RuleEvaluation.Rollouts(runs),
+            Expectations = [.. bounds.Tallies],
+            Bounds = bounds.All,
+            Divergence = runs.Divergence,
+            ScheduleEstimates = StudyEstimates.Of(scenario)
+                .WithDecidingInput(runs.Completed.Select(run => run.Run.Set.Name))
+                is [_, ..] estimates ? estimates : null,
+            Joiners = scenario.Joiners.Count > 0 ? scenario.Joiners : null,
+            TimeCompression = scenario.Compression,
+        });
+    }
+
+    /// <summary>What happened in a control. It fails nothing, and has none of the faults that it might miss.</summary>
+    private static ControlResult EvaluateControl(ScenarioRuns runs)
+    {
+        (Scenario scenario, int count) = (runs.Scenario, runs.Completed.Count);
+        ScenarioResult result = new()
+        {
+            Scenario = scenario.Name,
+            Question = scenario.Question,
+            Nodes = scenario.Nodes.Count,
+            Seeds = count,
+            Runs = count,
+            PlannedRuns = count,
+            Sets = [scenario.Sets[0].Name],
+            Samples = [.. runs.Samples],
+            Divergence = runs.Divergence,
+            Problems = [.. ProblemSearch.Of(runs)
+                .Where(problem => problem.Kind is not (ProblemKind.FaultNotReached or ProblemKind.ActionTooLate))
+                .Select(problem => problem with { Set = scenario.Sets[0].Name, Status = ResultStatus.Ok })],
+        };
+        return new([.. runs.Completed.SelectMany(run => run.Run.Without!).Distinct().Order()]) { Result = result };
+    }
+
+    /// <summary>The seeds whose runs reached a random outage; null without outages, or with screened seeds.</summary>
+    private static int? CountSeedsWithOutage(ScenarioRuns runs)
+    {
+        Scenario scenario = runs.Scenario;
+        if (scenario.Strata is not null || scenario.Sets.All(set => scenario.In(set).Outages is null)) return null;
+        return runs.Completed
+            .Where(run => EventScreen.FirstOutage(run.Run.Spec)?.Nanoseconds < run.Record.EndedAtNanoseconds)
+            .DistinctBy(run => run.Run.Spec.Seed).Count();
+    }
+
+    /// <summary>The assumptions, with a row for each condition, and for each challenge that changes a study.</summary>
+    private static IReadOnlyList<AssumptionRow> ListPremises(ScenarioRuns runs)
+    {
+        if (runs.Scenario.Inputs is null) return [];
+        IEnumerable<ScenarioRuns> variants = runs.In(runs.Scenario.Conditions).Concat(runs.In(runs.Scenario.Challenge)
+            .Where(variant => variant.Scenario.VariantLayers.Above.Any(layer => layer.Study is not null)));
+        PlannedRun[] scripted = runs.IsStudy ? [] : [.. runs.Completed.Select(run => run.Run)
+            .DistinctBy(run => run.Set.Name).Where(run => run.Spec.Upgrade is not null)];
+        return ScenarioAssumptions.Of(runs.Scenario,
+            [.. variants.Select(variant => variant.Scenario).DistinctBy(variant => variant.Name)],
+            scripted is [] ? [] : DivergenceEvaluation.AssumptionsOf(scripted, "The software has"));
+    }
+
+    /// <summary>Keeps one kind of problem from affecting the exit code. The problem is still reported.</summary>
+    public static ScenarioResult Tolerating(ScenarioResult result, ProblemKind kind) => result with
+    {
+        Problems = [.. result.Problems.Select(problem =>
+            problem.Kind == kind ? problem with { Status = ResultStatus.Ok } : problem)],
+    };
+
+    /// <summary>The first run that diverged, halted, got stuck or deviated from its plan; null for none.</summary>
+    private static RunKey? FindTroubledRun(ScenarioRuns runs)
+    {
+        IEnumerable<WindowedCase> cases = runs.Divergence?.Arms.SelectMany(arm => arm.Cases) ?? [];
+        IEnumerable<Measurement> allVariants = runs.Others.Prepend(runs).SelectMany(variant => variant.Measured);
+        return cases.FirstOrDefault(found => found.Case.Divergence is not null)?.Run
+            ?? allVariants.FirstOrDefault(run => Symptoms.Of(run).Count > 0)?.Key
+            ?? cases.FirstOrDefault(found => found.Case.IsStuck)?.Run
+            ?? runs.Measured.FirstOrDefault(run => run[SkippedActions.Count.Name] > 0)?.Key;
+    }
+
+    private static IEnumerable<ResultProblem> FindReversals(ScenarioRuns runs, StudyComparison judged) =>
+        from answer in judged.Challenged
+        where answer.IsReversed || IsReversedAsRun(runs, answer)
+        let challenged = SensitivityAnswer.Of(answer)
+        select new ResultProblem(ProblemKind.VerdictReversed, 0, 0)
+        {
+            Metric = answer.Question.Metric.Name,
+            Status = ResultStatus.CheckFailed,
+            Challenged = challenged,
+            Detail = SensitivityText.Change(runs.Scenario.Name, challenged).Text,
+        };
+
+    /// <summary>A challenge that misses a set supports no claim, but must not pass if the verdict changes.</summary>
+    private static bool IsReversedAsRun(ScenarioRuns runs, VariedAnswer answer) =>
+        answer.Others.Any(other => other.IsUntested)
+        && runs.Challenged(run => run with { EscapesVariant = false })
+            .Any(asRun => asRun.Question == answer.Question && asRun.IsReversed);
+}

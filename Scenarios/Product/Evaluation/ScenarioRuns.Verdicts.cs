@@ -1,0 +1,115 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <content>The comparisons of the sets.</content>
+internal sealed partial record ScenarioRuns
+{
+    /// <summary>The verdicts in the variants under <c>challenge</c>, from a view of their runs.</summary>
+    internal IReadOnlyList<VariedAnswer> Challenged(Func<Measurement, Measurement> view) =>
+        Scenario.Challenge.Count == 0 ? [] : SensitivityStudy.Of(Comparable,
+            [.. In(Scenario.Challenge).Select(variant =>
+                new OtherRuns(variant.Scenario.World!, "", [.. variant.Comparable.Select(view)]))],
+            Scenario.Criteria).Answers;
+
+    /// <summary>The verdicts on the sets, and whether they hold in the variants listed under <c>challenge</c>.
+    /// </summary>
+    public StudyComparison Judged => JudgedWith([]);
+
+    /// <summary>The same, with verdicts on the periods of some further metrics.</summary>
+    internal StudyComparison JudgedWith(IEnumerable<string> metrics) =>
+        Judge(Scenario.Criteria with { Named = [.. metrics, .. Scenario.NamedMetrics.Select(metric => metric.Name)] });
+
+    private StudyComparison Judge(Criteria criteria) => StudyComparison.Of(Comparable, criteria) with
+    {
+        Condition = Condition,
+        Violated = Violated,
+        Challenged = Challenged(run => run),
+        Assumed = [.. Scenario.Assumed.Select(assumption => assumption.Name.Text)],
+        Conditions =
+        [
+            .. from variant in In(Scenario.Conditions)
+               where variant.Completed.Count > 0
+               select new VariantComparison(variant.Scenario.World!,
+                   StudyComparison.Of(variant.AsCondition, criteria.Deciding) with { Violated = variant.Violated }),
+        ],
+        Shortlist = Shortlist,
+    };
+
+    /// <summary>How each scenario condition changes each primary metric; empty without conditions and limits.</summary>
+    public IReadOnlyList<CostStudy> Costs => UnderConditions.Count == 0 && Limits.Count == 0 ? []
+        : CostsOf([.. PrimaryMetrics, .. PrimaryMetrics.SelectMany(RankingPeriods)]);
+
+    private IEnumerable<MetricDefinition> PrimaryMetrics =>
+        Scenario.Criteria.Deciding.Decides.Select(MetricCatalogue.Named);
+
+    /// <summary>A primary latency after the recovery and during the disturbance, as far as runs have those.</summary>
+    private IEnumerable<MetricDefinition> RankingPeriods(MetricDefinition metric)
+    {
+        Measurement[] runs = [.. Others.Prepend(this).SelectMany(variant => variant.Measured)];
+        if (!Scenario.Criteria.Deciding.RanksByPeriod(metric.Name)) yield break;
+        if (runs.Any(run => run.IsDisturbed)) yield return PeriodMetrics.In(metric.Name, Period.After);
+        if (runs.Any(run => run.Periods?.HasDuring is true)) yield return PeriodMetrics.In(metric.Name, Period.During);
+    }
+
+    /// <summary>How each scenario condition changes the given metrics.</summary>
+    public IReadOnlyList<CostStudy> CostsOf(IReadOnlyList<MetricDefinition> metrics) =>
+    [
+        // Expected downtime is weighted over all conditions, so it has no value for a single one. Show halts instead,
+        // which a median downtime would hide.
+        .. metrics
+            .Select(metric => Scenario.IsWeighted && metric == WindowMetrics.Downtime ? WindowMetrics.Halted : metric)
+            .Distinct().Select(metric => CostStudy.Of(new VariantRuns(Condition, Comparable), UnderConditions, metric)),
+    ];
+
+    /// <summary>The comparison of sets in the base case and every simulated model variant.</summary>
+    public RobustnessStudy Robustness => RobustnessStudy.Of(
+        RankingPeriods(PrimaryMetrics.First()).FirstOrDefault(PrimaryMetrics.First()),
+        [
+            .. from variant in Others.Prepend(this)
+               where variant.Completed.Count > 0 && variant.OwnCriteria.Decides.Count > 0
+               orderby Scenario.Conditions.ToList().IndexOf(variant.Condition)
+               select variant.Sets,
+        ]);
+
+    /// <summary>
+    /// The criteria for comparing parameter sets within this model variant. Downtime is not a primary metric if the
+    /// variant's condition has a probability (<c>chance</c>).
+    /// </summary>
+    private Criteria OwnCriteria => !Scenario.HasChance ? Scenario.Criteria.Deciding : Scenario.Criteria with
+    {
+        Decides = [.. Scenario.Criteria.Decides.Except([WindowMetrics.Downtime.Name])],
+    };
+
+    /// <summary>The comparison of sets in this model variant alone.</summary>
+    private VariantComparison Sets
+    {
+        get
+        {
+            VariantRuns runs = AsRuns(AsCondition);
+            return new VariantComparison(Condition, StudyComparison.Of(runs.Runs, OwnCriteria) with { Violated = Violated })
+            {
+                Instead = string.Join(", ", Scenario.Origin.Alternatives),
+                Out = [.. Scenario.Sets.Select(set => set.Name).Where(set => Limits.Any(limit =>
+                    limit.HoldsIn(Condition) && limit.Of(set, runs) is { IsShown: true }))],
+            };
+        }
+    }
+
+    /// <summary>The sets that satisfy the scenario's limits; null without limits.</summary>
+    private Shortlist? Shortlist => Limits.Count == 0 ? null : Shortlist.Of(Limits, [Paired, .. UnderConditions]);
+
+    private string Condition => Scenario.Condition;
+
+    /// <summary>The scenario's <c>limits</c> that apply to this model variant or to a simulated condition.</summary>
+    private IReadOnlyList<SetLimit> Limits => [.. WrittenLimits
+        .Where(limit => limit.HoldsIn(Condition) || UnderConditions.Any(runs => limit.HoldsIn(runs.Condition)))];
+
+    internal IEnumerable<SetLimit> WrittenLimits => Scenario.Limits.Select(limit => limit.AsSetLimit)
+        .Select(limit => limit.Limit.Metric != WindowMetrics.Downtime ? limit
+            : limit with { NotIn = [.. Scenario.Chances.All.Select(chance => chance.Condition)] });
+
+    private IReadOnlyList<VariantRuns> UnderConditions => [.. In(Scenario.Conditions).Select(variant => variant.Paired)];
+}

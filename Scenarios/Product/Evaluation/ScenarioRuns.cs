@@ -1,0 +1,277 @@
+using System.Threading;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Records;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>The cached runs of one scenario, from this command and earlier ones.</summary>
+/// <param name="Planned">The number of planned runs.</param>
+/// <param name="Completed">The cached runs: the baseline's, and then the others in plan order.</param>
+internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IReadOnlyList<CompletedRun> Completed)
+{
+    /// <summary>A larger plan drops its runs' timelines from memory, and reads those that it shows again.</summary>
+    private const int TimelineLimit = 1_000;
+
+    internal EvaluationPlan EvaluationPlan
+    {
+        get => field ?? EvaluationPlan.For(Scenario);
+        private init;
+    }
+
+    /// <summary>All runs of a scenario, with its model variants and its control. Simulates the missing ones.</summary>
+    internal static ScenarioRuns Simulate(ScenarioFile file, Scenario scenario, IRunSource source, CancellationToken cancel)
+    {
+        IReadOnlyList<PlannedRun> plan = Plan.Of(file);
+        PlannedRun[] own = [.. plan.Where(run => run.Scenario == scenario)];
+        IReadOnlyList<PlannedRun> variantRuns = ScenarioVariants.Of(own, plan);
+        IReadOnlyList<FinishedRun> finished = source.Simulate(file, [.. own, .. variantRuns], cancel);
+        if (Controls.Of(own) is [_, ..] controls) source.Simulate(file, controls, cancel);
+        return LoadWithVariants(scenario, variantRuns.Select(run => run.Scenario).Distinct(), plan, source.Find,
+            finished, asked: null).WithControl(source.Find);
+    }
+
+    /// <summary>Loads a scenario's runs in the base case and the given model variants.</summary>
+    /// <param name="variantScenarios">The scenario's model variants.</param>
+    /// <param name="plan">All runs of its file.</param>
+    /// <param name="find">Returns a run's record, or null.</param>
+    /// <param name="finished">The runs that this command finished.</param>
+    /// <param name="asked">The keys of the requested runs; null for all.</param>
+    internal static ScenarioRuns LoadWithVariants(Scenario scenario, IEnumerable<Scenario> variantScenarios,
+        IReadOnlyList<PlannedRun> plan, Func<PlannedRun, RunRecord?> find, IReadOnlyList<FinishedRun> finished,
+        IReadOnlySet<RunKey>? asked)
+    {
+        string baseline = SweepRules.BaselineOf(scenario);
+        ScenarioRuns[] variants = [.. variantScenarios.Select(other => LoadWithFailures(other, isWhole: false))];
+        ScenarioRuns baseCase = LoadWithFailures(scenario, isWhole: true).AddExpectedDowntime(variants) with
+        {
+            Others = [.. variants.Select(variant => variant.AddExpectedDowntime(variants))],
+        };
+        return baseCase.AddVariantDivergence(plan);
+
+        ScenarioRuns LoadWithFailures(Scenario variant, bool isWhole) => Load(variant, baseline, plan, find, isWhole) with
+        {
+            Asked = asked,
+            Failures = [.. finished.Where(result => result.Failure is not null && result.Run.Scenario == variant)
+                .OrderBy(result => result.Run.Spec.Seed).ThenBy(result => result.Run.Set.Name, StringComparer.Ordinal)],
+        };
+    }
+
+    private static ScenarioRuns Load(Scenario scenario, string baseline, IReadOnlyList<PlannedRun> plan,
+        Func<PlannedRun, RunRecord?> find, bool isWhole)
+    {
+        PlannedRun[] planned = [.. plan.Where(run => run.Scenario == scenario)];
+        bool keepsViews = isWhole && ShowsViews(scenario), keepsTimeline = plan.Count <= TimelineLimit;
+        List<(PlannedRun Run, RunRecord Record)> found = [];
+        foreach (PlannedRun run in planned.OrderBy(run => run.Set.Name != baseline))
+        {
+            if (find(run) is { } record) found.Add((run, keepsViews ? record : record.Compact(keepsTimeline)));
+        }
+
+        // Shard records lack per-view data. Drop it from all runs, so that no report is based on a subset.
+        if (found.Exists(pair => pair.Record.IsPacked))
+            found = [.. found.Select(pair => (pair.Run, pair.Record.Compact()))];
+        EvaluationPlan evaluationPlan = new(scenario, () => planned);
+        CompletedRun[] runs = new RunCompletion(evaluationPlan).Complete(found);
+        return new ScenarioRuns(scenario, planned.Length, runs)
+        {
+            EvaluationPlan = evaluationPlan,
+            Find = find,
+            Divergence = scenario is { Strata: null, OrderingArms: [] }
+                ? DivergenceEvaluation.Of(planned, runs)
+                : null,
+        };
+    }
+
+    /// <param name="variants">The runs of all model variants of the scenario.</param>
+    private ScenarioRuns AddExpectedDowntime(ScenarioRuns[] variants) => this with
+    {
+        Completed = new RunCompletion(EvaluationPlan)
+            .AddExpectedDowntime(Completed, variants.SelectMany(variant => variant.Completed)),
+    };
+
+    /// <summary>A lone set's runs without its faults and mishaps; null for none.</summary>
+    internal ScenarioRuns? Control { get; private init; }
+
+    /// <summary>Adds the control, if every run has one. Other seeds would differ by chance too.</summary>
+    internal ScenarioRuns WithControl(Func<PlannedRun, RunRecord?> find)
+    {
+        List<(PlannedRun Run, RunRecord Record)> found = [];
+        foreach (PlannedRun control in Controls.Of(Completed.Select(run => run.Run)))
+        {
+            if (find(control) is not { } record) return this;
+            found.Add((control, record.Compact(keepsTimeline: Planned <= TimelineLimit)));
+        }
+
+        if (found is []) return this;
+        CompletedRun[] runs = new RunCompletion(EvaluationPlan).Complete(found);
+        // The set's plan gives both the same window.
+        DivergenceResult? divergence = DivergenceEvaluation.Of([.. Completed.Select(run => run.Run)], runs);
+        return this with { Control = this with { Completed = runs, Divergence = divergence, Failures = [] } };
+    }
+
+    /// <summary>Whether a scenario's reports need per-view data.</summary>
+    internal static bool ShowsViews(Scenario scenario) => scenario is { Map: null, Grid: null, Arms.Count: 0 };
+
+    /// <summary>Restricts a study to some seeds and recomputes its divergence result.</summary>
+    internal ScenarioRuns SelectSeeds(Func<ulong, bool> isWanted)
+    {
+        CompletedRun[] runs = [.. Completed.Where(run => isWanted(run.Run.Spec.Seed))];
+        return this with
+        {
+            Completed = runs,
+            Planned = Scenario.Sets.Count * Scenario.Seeds.Count(isWanted),
+            Failures = [.. Failures.Where(result => isWanted(result.Run.Spec.Seed))],
+            Divergence = DivergenceEvaluation.Of([.. runs.Select(run => run.Run)], runs),
+        };
+    }
+
+    /// <summary>Keeps only the runs and failures of the given parameter sets.</summary>
+    /// <param name="plan">All runs of its file.</param>
+    internal ScenarioRuns SelectSets(IReadOnlyList<string> sets, IReadOnlyList<PlannedRun> plan)
+    {
+        ScenarioRuns selected = SelectRuns(key => sets.Contains(key.Set));
+        selected = selected with
+        {
+            Others = [.. Others.Select(variant => variant.SelectSets(sets, plan))],
+            Divergence = Divergence is null ? null
+                : DivergenceEvaluation.Of([.. plan.Where(run => run.Scenario == Scenario)], [.. selected.Completed]),
+        };
+        return selected.AddVariantDivergence(plan);
+    }
+
+    /// <summary>
+    /// How often nodes diverged in the cached runs. Null if the scenario has no upgrade, or uses <c>rare-cause</c> or
+    /// <c>orderings</c>.
+    /// </summary>
+    public DivergenceResult? Divergence { get; private init; }
+
+    /// <summary>
+    /// Extends the divergence result with the runs of the variants under <c>conditions</c> and <c>challenge</c>.
+    /// </summary>
+    /// <param name="plan">All runs of its file.</param>
+    private ScenarioRuns AddVariantDivergence(IReadOnlyList<PlannedRun> plan)
+    {
+        ScenarioRuns[] all = [this, .. In([.. Scenario.Conditions, .. Scenario.Challenge])];
+        if (all.Length == 1 || Divergence is null) return this;
+        return this with
+        {
+            Divergence = DivergenceEvaluation.Of(
+                [.. all.SelectMany(variant => plan.Where(run => run.Scenario == variant.Scenario))],
+                [.. all.SelectMany(variant => variant.Completed)]),
+        };
+    }
+
+    /// <summary>Whether the scenario is an <c>upgrade-study</c>, whose reports omit the tables of process starts.
+    /// </summary>
+    internal bool IsStudy => Scenario.IsStudy;
+
+    /// <summary>The scenario's runs in its model variants.</summary>
+    public IReadOnlyList<ScenarioRuns> Others { get; init; } = [];
+
+    /// <summary>The simulated sets that a simulated condition or variant does not reach.</summary>
+    internal IEnumerable<CancelledOverride> Cancelled =>
+        (from variant in Others.Prepend(this)
+         from cancelled in variant.Scenario.World is null ? [] : variant.Scenario.Cancelled
+         where variant.Completed.Any(run => run.Run.Set.Name == cancelled.Set)
+         select cancelled with
+         {
+             IsRanked = Scenario.Conditions.Concat(Scenario.Origin.Parts.Select(part => part.Text))
+                 .Contains(cancelled.Variant),
+         }).Distinct();
+
+    /// <summary>Reads a run's whole record again.</summary>
+    internal Func<PlannedRun, RunRecord?>? Find { get; private init; }
+
+    /// <summary>The runs that failed during this command, and the stored violations of the others.</summary>
+    internal IReadOnlyList<FinishedRun> Failures { get; init; } = [];
+
+    /// <summary>The sets with a run in which more nodes were faulty than the protocol tolerates.</summary>
+    internal IReadOnlyList<string> Violated => [.. Failures.Where(result => result.Failure!.IsResult)
+        .Select(result => result.Run.Set.Name).Distinct()];
+
+    /// <summary>The runs that this command requested; null for all.</summary>
+    public IReadOnlySet<RunKey>? Asked { get; init; }
+
+    /// <summary>Only the requested runs, so that other cached runs cannot affect the exit code.</summary>
+    public ScenarioRuns OfAsked => Asked is null ? this : SelectRuns(Asked.Contains);
+
+    /// <summary>The runs from which these were selected; null if they are all.</summary>
+    private ScenarioRuns? Whole { get; init; }
+
+    /// <summary>The same runs with those of a reference set, even if the selection left that out.</summary>
+    internal ScenarioRuns WithReference(string set)
+    {
+        HashSet<RunKey> own = [.. Completed.Select(run => run.Run.Key), .. Failures.Select(result => result.Run.Key)];
+        return Whole?.SelectRuns(run => own.Contains(run) || run.Set == set) ?? this;
+    }
+
+    private ScenarioRuns SelectRuns(Func<RunKey, bool> isWanted) => this with
+    {
+        Whole = Whole ?? this,
+        Completed = [.. Completed.Where(run => isWanted(run.Run.Key))],
+        Failures = [.. Failures.Where(result => isWanted(result.Run.Key))],
+    };
+
+    /// <summary>The comparable runs, as bounds judge them.</summary>
+    internal VariantRuns Paired => AsRuns(Comparable);
+
+    internal VariantRuns AsRuns(Measurement[] measured) => new(Condition, measured)
+    {
+        Violations = [.. Failures.Where(result => result.Failure!.IsResult).Select(result => result.Run.Key)],
+    };
+
+    /// <summary>The metrics named in the scenario's expectations.</summary>
+    public IReadOnlySet<string> ExpectedMetrics => Scenario.Expectations.Select(expectation => expectation.Metric)
+        .ToHashSet();
+
+    /// <summary>Whether per-view data is available. Sharded studies lack it.</summary>
+    public bool HasViews => Completed.Any(run => run.Measurement.Views.Rows.Count > 0);
+
+    public Measurement[] Measured => [.. Completed.Select(run => run.Measurement)];
+
+    /// <summary>
+    /// The runs under scenario conditions that have a probability (<c>chance</c>). They contribute to the expected
+    /// downtime.
+    /// </summary>
+    internal IEnumerable<Measurement> RunsWithChance =>
+        In([.. Scenario.Chances.VariantsUnder(Scenario.World)]).SelectMany(variant => variant.Measured);
+
+    /// <summary>The measurements of the base case and all variants, by set.</summary>
+    internal IEnumerable<ScopedRuns> Samples => Others.Prepend(this).SelectMany((variant, i) => ScopedRuns.Of(
+        variant.Measured, i == 0 ? null : variant.Scenario.World));
+
+    /// <summary>The measurements for paired comparisons. A run's values are dropped if it ended before a fault that
+    /// another set reached with the same seed, because the pair is not comparable.</summary>
+    public Measurement[] Comparable =>
+        [.. Completed.Select(run => MissedFault(run) ? run.Measurement with { Values = [] } : run.Measurement)];
+
+    private bool MissedFault(CompletedRun run) => CutShort.Missed(run.Run, run.Record).Any(fault =>
+        Completed.Any(other => other.Run.Spec.Seed == run.Run.Spec.Seed && CutShort.Met(fault, other.Record)));
+
+    /// <summary>
+    /// This variant's measurements. If its condition has a probability (<c>chance</c>), downtime is removed, because
+    /// the base case's expected downtime already includes it.
+    /// </summary>
+    private Measurement[] AsCondition =>
+        Scenario.HasChance ? [.. Comparable.Select(WeightedDowntime.WithoutDowntime)] : Comparable;
+
+    /// <summary>Adds a note on the run length if the table has maxima, since maxima grow with run length.</summary>
+    public SummaryTable WithLength(SummaryTable table)
+    {
+        string[] extremes = [.. MetricCatalogue.All.Where(metric => metric.IsExtreme).Select(metric => metric.Name)
+            .Intersect(table.Rows.Select(row => row[0]))];
+        if (extremes.Length == 0) return table;
+        string length = TimeRange.Text([.. Completed.Select(run => new SimTime(run.Record.EndedAtNanoseconds))]);
+        string note = $"maxima, which grow with the length of a run (here {length}): {string.Join(", ", extremes)}";
+        return table with { Notes = [.. table.Notes, note] };
+    }
+
+    internal IEnumerable<ScenarioRuns> In(IReadOnlyList<string> variants) =>
+        Others.Where(variant => variants.Contains(variant.Scenario.World));
+}

@@ -1,0 +1,87 @@
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>A node selector: <c>{ role: consensus, share: 10% }</c>. A node must match all keys.</summary>
+internal static class SelectorFormat
+{
+    private static readonly MappedShape<string, YamlScalar> Word =
+        Scalars.Placed(Scalars.Text);
+
+    private static readonly Field<IReadOnlyList<YamlScalar>> Names = new("nodes", Applies.Always,
+        new ListShape<YamlScalar>("a list of at least one node name", Word, 1, 10_000), "Nodes by name.");
+
+    private static readonly Field<Role> RoleField = new("role", Applies.Always, RoleShape(),
+        "Only nodes of this role.");
+
+    private static readonly Field<YamlScalar> Region = new("region", Applies.Always, Word,
+        "Only nodes in this region.");
+
+    private static readonly Field<YamlScalar> Operator = new("operator", Applies.Always, Word,
+        "Only nodes of this operator.");
+
+    private static readonly Field<long> Cluster = new("cluster", Applies.Always, Scalars.Whole(0, 1_000_000),
+        "Only the collection nodes of this cluster, which differ by seed. As in reports, clusters count from 0 and on "
+        + "through the epochs: with two clusters, epoch 0 has 0 and 1, and epoch 1 has 2 and 3.");
+
+    internal static readonly Field<YamlScalar> Group = new("group", Applies.Always, Scalars.Placed(Scalars.Name),
+        "A name for these nodes, such as canaries. Any other selector of the run gets the same nodes with this key "
+        + "alone. Without a name, each selector draws its own.");
+
+    private static readonly ScalarShape<string> Excluded =
+        new(Word.Expected, Scalars.Text.Parse, () => Word.Schema(isPartial: false))
+        {
+            Advice = node => (node as YamlMapping)?.Find(Group.Key) is YamlScalar group
+                ? $"write 'except: [{group.Text}]'"
+                : null,
+        };
+
+    private static readonly Field<IReadOnlyList<YamlScalar>> Except = new("except", Applies.Always,
+        new ListShape<YamlScalar>("a list of at least one node name", Scalars.Placed(Excluded), 1, 10_000),
+        "Nodes or groups to exclude, by name.");
+
+    private static readonly Field<long> Count = new("count", Applies.Always, Scalars.Whole(1, 10_000),
+        "This many of the matching nodes, drawn at random for each seed.");
+
+    private static readonly Field<long> Share = new("share", Applies.Always, Scalars.Percent,
+        "This share of the matching nodes, rounded down, drawn at random for each seed.");
+
+    public static readonly Section<WrittenSelector> Section = new("a node selector",
+        [Names, RoleField, Region, Operator, Cluster, Except, Count, Share, Group], Build)
+    { KeyAdvice = KeyHints.InSelector };
+
+    /// <summary>A selector that a higher layer replaces whole, unless that has only a count or a share.</summary>
+    internal static readonly YamlShape<WrittenSelector> Replaced =
+        new MappedShape<WrittenSelector, WrittenSelector>(Section, (choice, _) => choice)
+        {
+            Replaces = node => node is not YamlMapping { Entries: [{ Key.Text: "count" or "share" }] },
+        };
+
+    /// <summary>One side of a partition: a node selector, or null for all remaining nodes.</summary>
+    public static readonly YamlShape<WrittenSelector?> Side = new EitherShape<WrittenSelector?>("a node selector, or 'rest'",
+        new MappedShape<string, WrittenSelector?>(Scalars.OneOf("'rest'", ["rest"]), (_, _) => null), null,
+        new MappedShape<WrittenSelector, WrittenSelector?>(Section, (choice, _) => choice));
+
+    private static WrittenSelector Build(SectionReader at)
+    {
+        if (at.Has(Count) && at.Has(Share))
+            throw at.Error("'count' and 'share' are mutually exclusive; keep one", Share);
+        if (!Section.Fields.Any(at.Has))
+            throw at.Error("this selector is empty; write for instance { role: consensus }");
+        Role? role = at.Has(RoleField) ? at.Get(RoleField) : at.Has(Cluster) ? Role.Collection : null;
+        if (at.Has(Cluster) && role is not Role.Collection)
+            throw at.Error("only collection nodes form clusters; remove 'role' or 'cluster'", Cluster, RoleField);
+        return new WrittenSelector(at.At, at.Or(Names, null!), role,
+            at.Or(Region, null!), at.Or(Operator, null!), at.Has(Count) ? at.Get(Count) : null,
+            at.Has(Share) ? at.Get(Share) : null)
+        {
+            Cluster = at.Has(Cluster) ? (int)at.Get(Cluster) : null,
+            Except = at.Or(Except, []),
+            Group = at.Or(Group, null!),
+        };
+    }
+
+    private static MappedShape<string, Role> RoleShape() =>
+        new(Scalars.OneOf("a role", [.. NodesFormat.Roles.Select(role => role.Name)]),
+            (text, _) => NodesFormat.Roles.First(role => role.Name == text).Role);
+}

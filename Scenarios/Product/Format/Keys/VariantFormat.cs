@@ -1,0 +1,84 @@
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>A model variant: an entry of <c>conditions</c> or of an assumption's <c>instead</c>.</summary>
+internal static class VariantFormat
+{
+    private static readonly Field<YamlScalar> Name = new("name", Applies.Always,
+        Scalars.Placed(Scalars.Level),
+        "A name that is unique in this list.", true);
+
+    private static readonly Field<IReadOnlyList<WrittenFault>> Faults = new("faults", Applies.Always,
+        new ListShape<WrittenFault>("a list of faults", FaultFormat.Shape, 0, 1_000),
+            "Faults in addition to the scenario's. [] removes those.");
+
+    private static readonly Field<IReadOnlyList<WrittenByzantine>> Liars = new("liars", Applies.Always,
+        new ListShape<WrittenByzantine>("a list of Byzantine behaviours", ByzantineFormat.Shape, 0, 1_000),
+            "Byzantine nodes in addition to the scenario's. [] removes those.");
+
+    private static readonly Field<long> Chance = new("chance", Applies.Always, ShareFormat.Share,
+        "For a condition: the share of upgrades that meet it, which weights it in 'expected-downtime'. Such "
+            + "conditions exclude each other, and the base case has the rest. Without it, a condition is judged by "
+            + "itself.")
+    {
+        Synonyms = ["probability", "likelihood", "weight"],
+    };
+
+    internal static readonly Field<bool> OverridesSets = new("overrides-sets", Applies.Always, Scalars.Truth,
+        "Whether these values also replace those of a set or sweep. Otherwise a set with its own value keeps it, and "
+            + "gets no verdict here. Default false.");
+
+    /// <summary>The inputs that mean something else here than in a set.</summary>
+    private static readonly Field[] Own = [Faults, Liars, SetConfigFormat.InVariant, StudyFormat.InVariant];
+
+    /// <summary>The other inputs, which override the scenario's key by key.</summary>
+    private static readonly Field[] Merged = [.. OverrideLayer.Inputs
+        .Where(root => !OverrideLayer.IsReplacedWhole(root)).Select(OverrideLayer.HomeOf)
+        .ExceptBy(Own.Select(field => field.Key), field => field.Key)];
+
+    public static readonly Section<ModelVariant> Section = new("a model variant",
+        [Name, Chance, .. Own, .. Merged, OverridesSets], Build)
+    {
+        Others = new(OverrideLayer.OfVariant, OverrideLayer.EntryField, () => InputList.NamePattern)
+        {
+            Removable = OverrideLayer.Removable,
+        },
+        KeyAdvice = KeyHints.InLayer,
+    };
+
+    public static readonly Field<IReadOnlyList<ModelVariant>> Conditions = new("conditions", Applies.Always,
+        new MappedShape<IReadOnlyList<ModelVariant>, IReadOnlyList<ModelVariant>>(
+            new ListShape<ModelVariant>("a list of conditions", Section, 0, 100), (all, _) =>
+            {
+                ScenarioFormat.RefuseSameNames("condition", all, one => one.Name);
+                if (all.Sum(one => one.Chance?.Share ?? 0) is > StudyFormat.Everything and var sum)
+                    throw all.Last(one => one.Chance is not null).Chance!.Value.At.Error("the chances add up to "
+                        + FormattableString.Invariant($"{sum / 1e4m}%, but conditions exclude each other; write at ")
+                        + "most 100% in all, and give conditions that coincide an entry of their own");
+                return all;
+            }),
+        "Conditions under which every set also runs, one at a time, to measure their impact: offline nodes, a "
+        + "partition, slower links. A condition also takes any input by its path or short name.");
+
+    private static ModelVariant Build(SectionReader at)
+    {
+        YamlMapping keys = at.Only(Merged).With(OverrideLayer.EntryEdits(at.Written));
+        Section.Check(keys);
+        if (KeyPath.Values(keys, "parameters.flags").FirstOrDefault() is { } line)
+            throw line.At.Error($"only a scenario or set takes a command line; {InputList.Advice("flags")}");
+        ModelVariant other = new(at.Get(Name), keys, at.Or(Faults, []), at.Or(Liars, []))
+        {
+            Study = at.Layer(StudyFormat.InVariant) is YamlMapping { Entries.Count: > 0 } study ? study : null,
+            Additions = [.. new SectionReader(at.Written).Only([Faults, Liars, SetConfigFormat.InVariant]).Entries
+                .Where(one => !one.Value.IsNull)],
+            LiveChanges = at.Or(SetConfigFormat.InVariant, []),
+            Chance = at.Node(Chance) is { } chance ? (at.Get(Chance), chance.At) : null,
+            OverridesSets = at.Or(OverridesSets, false),
+        };
+        return other.Study is not null || other.World.Entries.Count + other.Additions.Count > 0
+            ? other
+            : throw at.At.Error("this changes nothing; write for instance 'processing: { build: 50ms }', or remove "
+                + "it, as all sets also run in the base case");
+    }
+}

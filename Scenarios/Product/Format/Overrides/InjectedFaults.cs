@@ -1,0 +1,89 @@
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>The faults, Byzantine nodes and random outages of one set under some model variants.</summary>
+/// <remarks>A set's list replaces the scenario's, paths change its entries, and then the variants add theirs.</remarks>
+/// <param name="Keys">All three, as a scenario would write them.</param>
+internal sealed record InjectedFaults(
+    YamlMapping Keys, IReadOnlyList<WrittenFault> Faults, IReadOnlyList<WrittenByzantine> Liars, WrittenOutage? Outages)
+{
+    public static readonly IReadOnlyList<Field> Lists = [OverrideLayer.Faults, OverrideLayer.Liars];
+
+    /// <summary>Whether a layer overrides any of them.</summary>
+    public static bool AreIn(YamlMapping layer) => OverrideLayer.SurroundingsIn(layer).Entries
+        .Any(entry => entry.Key.Text.Split('.')[0] is "faults" or "liars" or "outages");
+
+    /// <param name="set">Null for the sets that override none.</param>
+    /// <param name="variants">In ascending precedence.</param>
+    public static InjectedFaults Of(
+        WrittenScenario text, Profile profile, WrittenSet? set, IReadOnlyList<ModelVariant> variants)
+    {
+        YamlMapping lists = ListsOf(text, set, variants);
+        YamlNode? outages = OutagesOf(profile,
+            [text.Source, .. variants.Select(one => one.World), set?.Surroundings]);
+        if (outages is YamlMapping keys && keys.Entries.Count < OutageFormat.Section.Fields.Count)
+            throw keys.At.Error("the scenario has no 'outages' to complete these keys; write 'outages: { of: { role: "
+                + "consensus }, every: 20m, for: 1m }'" + (text.Expanded is null ? ""
+                    : $", or sweep '{RestartFormat.ForAlias}' with '{RestartFormat.Example}' in the 'upgrade-study'"));
+        return new InjectedFaults(lists.With(OverrideLayer.Outages.Key, outages),
+            [.. Entries(lists, OverrideLayer.Faults).Select(FaultFormat.Shape.Read)],
+            [.. Entries(lists, OverrideLayer.Liars).Select(ByzantineFormat.Shape.Read)],
+            outages is null ? null : OutageFormat.Shape.Read(outages)(profile));
+    }
+
+    /// <summary>The faults that any set has in the base case or under a condition.</summary>
+    public static IEnumerable<WrittenFault> AllFaults(WrittenScenario text) =>
+        AllEntries(text, OverrideLayer.Faults).Select(FaultFormat.Shape.Read);
+
+    /// <summary>The first of the three keys that any set has in the base case or under a condition; null for none.
+    /// </summary>
+    public static string? FirstIn(WrittenScenario text)
+    {
+        if (Lists.FirstOrDefault(list => AllEntries(text, list).Any()) is { } used) return used.Key;
+        string key = OverrideLayer.Outages.Key;
+        return text.Sets.Select(set => set.Surroundings).Concat(text.Conditions.Select(one => one.World))
+            .Append(text.Source).Any(keys => keys?.Find(key) is { } own && !IsOff(own)) ? key : null;
+    }
+
+    /// <summary>A scenario with these instead of its own.</summary>
+    public YamlMapping Into(YamlMapping scenario) => Lists.Append(OverrideLayer.Outages)
+        .Aggregate(scenario, (all, field) => all.With(field.Key, Keys.Find(field.Key)));
+
+    /// <summary>The same for a set, which must also say what it lacks.</summary>
+    public YamlMapping IntoSet(YamlMapping set) => Lists.Append(OverrideLayer.Outages).Aggregate(
+        set, (all, field) => all.With(field.Key, Keys.Find(field.Key) ?? Yaml.Word(Field.None)));
+
+    private static IEnumerable<YamlMapping> AllEntries(WrittenScenario text, Field list)
+    {
+        ModelVariant[][] cases = [[], .. text.Conditions.Select(one => new[] { one })];
+        IEnumerable<WrittenSet> sets = text.Map is { HasInputs: true } map ? map.Cells(text.Sets) : text.Sets;
+        return sets.DistinctBy(set => FlowText.Of(set.Surroundings))
+            .SelectMany(set => cases.SelectMany(variants => Entries(ListsOf(text, set, variants), list))).Distinct();
+    }
+
+    private static IEnumerable<YamlMapping> Entries(YamlMapping? keys, Field list) =>
+        keys?.Find(list.Key)?.Each.OfType<YamlMapping>() ?? [];
+
+    private static YamlMapping ListsOf(WrittenScenario text, WrittenSet? set, IReadOnlyList<ModelVariant> variants) =>
+        Lists.Aggregate(Yaml.Mapping(), (all, list) => all.With(list.Key, variants.Aggregate(
+            new ListEdits(set, variants).Of(list, text)?.Each.OfType<YamlMapping>() ?? [],
+            (lower, variant) => variant.Over(list.Key, lower))));
+
+    private static bool IsOff(YamlNode outages) => outages is YamlScalar word && Suggestions.IsSame(word.Text, Field.None);
+
+    /// <param name="layers">The scenario first.</param>
+    private static YamlNode? OutagesOf(Profile profile, YamlMapping?[] layers)
+    {
+        Field field = OverrideLayer.Outages;
+        YamlNode? merged = layers[0]?.Find(field.Key);
+        foreach (YamlNode upper in layers.Skip(1).Select(keys => keys?.Find(field.Key)).OfType<YamlNode>())
+        {
+            YamlNode? lower = merged is YamlScalar ? profile.OutageKeys : merged;
+            merged = lower is null ? upper : field.Shape.Merge(lower, upper);
+            if (IsOff(merged) || ListEdits.SelectsNobody((merged as YamlMapping)?.Find("of"))) merged = null;
+        }
+
+        return merged;
+    }
+}

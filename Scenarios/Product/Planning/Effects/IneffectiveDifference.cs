@@ -1,0 +1,42 @@
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Judges the keys in which two runs differ by those runs alone. A key may take effect in other sets, or come
+/// from a profile, and still be unable to separate these two.</summary>
+internal static class IneffectiveDifference
+{
+    /// <summary>Whether the runs differ in some keys, and none of those can take effect in them.</summary>
+    public static bool IsBetween(PlannedRun one, PlannedRun other)
+    {
+        if (!SharesOf(one).SequenceEqual(SharesOf(other))) return false;
+        if (LayersOf(one) is not var (run, layers) || LayersOf(other) is not var (otherRun, otherLayers)) return false;
+        bool[] areIdle = [.. AreIdle(run, layers, otherLayers), .. AreIdle(otherRun, otherLayers, layers)];
+        return areIdle.Length > 0 && areIdle.All(isIdle => isIdle);
+    }
+
+    /// <summary>The levels of a map's cell that are no sets, and so no keys.</summary>
+    private static IEnumerable<string> SharesOf(PlannedRun run) =>
+        LayeredRun.LevelsOf(run.Scenario, run.Set).Where(level => level.Set is null).Select(level => level.Label);
+
+    private static IEnumerable<bool> AreIdle(LayeredRun run, KeyLayer[] layers, KeyLayer[] others) =>
+        from layer in layers
+        from key in WrittenKey.AllIn(layer.Keys)
+        where !key.HasKeys && !others.Any(other => IsIn(key, other))
+        select run.Obstacle(layer, key) is not null;
+
+    /// <summary>Whether a layer has a key's value, or that of a list or section around it.</summary>
+    private static bool IsIn(WrittenKey key, KeyLayer layer) =>
+        (!key.IsInList && key.ValueIn(layer.Keys) is { } value && key.HasValue(value))
+        || (key.Parent is { } parent && IsIn(parent, layer));
+
+    /// <summary>The layers of a run's set and variants; null if they are unknown.</summary>
+    private static (LayeredRun Run, KeyLayer[] Layers)? LayersOf(PlannedRun run)
+    {
+        if (run.Scenario is not { Inputs: { } inputs, OrderingArms.Count: 0 } scenario) return null;
+        LayeredRun? own = LayeredRun.AllOf(scenario, KeyLayer.Of(inputs.Text))
+            .FirstOrDefault(one => one.Set == run.Set.Name);
+        if (own is null) return null;
+        IEnumerable<KeyLayer> variants = scenario.VariantLayers.Below.Concat(scenario.VariantLayers.Above)
+            .Select(variant => KeyLayer.Of(KeyWriter.Variant, scenario.World!, variant));
+        return (own, [.. own.Layers.Where(layer => layer.Writer == KeyWriter.Set), .. variants]);
+    }
+}

@@ -1,0 +1,84 @@
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Finds the keys of a file that take effect in no run. Nothing is judged until a command asks.</summary>
+internal sealed class IneffectiveKeySearch(SourceFiles files, int format)
+{
+    /// <summary>How the output of <c>shrink</c> begins. The command that runs the file follows, and then its failure.
+    /// </summary>
+    public const string Shrunk = "# To reproduce: ";
+
+    private const int MostNamed = 3;
+
+    private readonly List<Lazy<KeyVerdicts>> scenarios = [];
+
+    /// <summary>Whether the file's heading says that a command wrote it.</summary>
+    private bool IsGenerated
+    {
+        get
+        {
+            string[] heading = [.. files.Root.Text.Split('\n').TakeWhile(line => line.StartsWith('#'))];
+            return heading.Any(line => line.Contains(" overwrites this file"))
+                || (heading is [var first, _, ..] && first.StartsWith(Shrunk, StringComparison.Ordinal)
+                    && first.Contains($" run {Path.GetFileName(files.Root.Name)}"));
+        }
+    }
+
+    /// <summary>Adds a scenario of the file.</summary>
+    /// <param name="variants">The scenario as written, and then its variants. It is complete before any result is
+    /// asked for.</param>
+    public Lazy<IReadOnlyList<IneffectiveKey>> Add(IReadOnlyList<Scenario> variants)
+    {
+        Lazy<KeyVerdicts> own = new(() => new KeyVerdicts(variants, Resolved));
+        scenarios.Add(own);
+        return new(() => IsGenerated ? [] :
+        [
+            .. own.Value.Idle.Where(key => !IsExpanded(variants[0], key.Key))
+                .Where(key => !scenarios.Exists(other => other != own && other.Value.Uses(key))).Select(Describe),
+        ]);
+    }
+
+    private static IneffectiveKey Describe(KeyVerdict key)
+    {
+        KeyNeed[] causes = [.. key.Obstacles.DistinctBy(one => one.Reason)];
+        return new IneffectiveKey(key.Key.Path, string.Join(", or ", causes.Select(one => one.Reason)), causes[0].Remedy)
+        {
+            Sets = Distinct(key.Writers.Where(one => one.Layer.Writer == KeyWriter.Set).Select(one => one.Set)),
+            Variants = Distinct(key.Writers.Where(one => one.Layer.Writer is KeyWriter.Variant or KeyWriter.Challenge)
+                .Select(one => one.Layer.Name!)),
+            Where = Where(Distinct(key.Writers.Select(one => one.Layer.IsSwept ? "the sweep" : one.Layer.Name))),
+            Value = key.Writers[0].Layer.Writer == KeyWriter.Scenario
+                && key.Key is { IsInList: false, Value: YamlScalar } ? key.Key.Value.InOneLine : null,
+            IsOfSchedule = key.IsOfSchedule,
+        };
+    }
+
+    private static string[] Distinct(IEnumerable<string?> names) => [.. names.OfType<string>().Distinct()];
+
+    private static string? Where(string[] writers) => writers.Length switch
+    {
+        0 => null,
+        > MostNamed => FormattableString.Invariant($"{writers[0]} and {writers.Length - 1} others"),
+        _ => Words.List(writers),
+    };
+
+    /// <summary>Whether <c>plan --expand</c> wrote a key. The other keys of its output are the user's.</summary>
+    private bool IsExpanded(Scenario scenario, WrittenKey key) => key.Root is "upgrade" or "protocol" or "epoch"
+        && (files.Root.Text.Contains($"# {ExpandedFile.Heading(scenario.NameInFile)}")
+            || files.Root.Text.Contains($"# {ExpandedFile.OfVariant(scenario.NameInFile)}"));
+
+    private Scenario? Resolved(WrittenScenario text, string? variant)
+    {
+        try
+        {
+            return new ScenarioResolver(files, format).Resolve(text, variant);
+        }
+        catch (ScenarioException)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,195 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Finds all independent errors in a scenario file that failed to load.</summary>
+/// <remarks>Loading stops at the first error, and validation rules rely on that. So each scenario and grid cell is
+/// reloaded with the invalid part removed (<see cref="Draft"/>), until it loads or the rest depends on an error.
+/// </remarks>
+/// <param name="files">The file and what it includes.</param>
+internal sealed class ErrorCollector(SourceFiles files)
+{
+    private const int Most = 20;
+
+    /// <summary>The maximum number of grid cells examined, which keeps error reporting fast.</summary>
+    private const int MostCells = 400;
+
+    private readonly List<ScenarioException> found = [];
+
+    /// <summary>Attaches to the first error a callback that finds the file's other errors.</summary>
+    public static void Offer(ScenarioException first, SourceFiles files) =>
+        first.FindAll = () => new ErrorCollector(files).Lines(first);
+
+    private IReadOnlyList<string> Lines(ScenarioException first)
+    {
+        try
+        {
+            Examine(SetTable.Applied(YamlText.Parse(files.Root), files));
+        }
+        catch (ScenarioException)
+        {
+            // The file is not valid YAML or has a newer format, so nothing else can be checked.
+            return [first.Message];
+        }
+
+        // Report the error that stopped the load even if the checks above missed it, such as an invalid metric name in
+        // a format 1 file.
+        if (!found.Exists(error => TextOf(error).StartsWith(TextOf(first), StringComparison.Ordinal)))
+        {
+            found.RemoveAll(error => error.At is not null && error.At == first.At);
+            found.Add(first);
+        }
+
+        string[] lines =
+        [
+            .. found.OrderBy(error => error.At?.File != files.Root.Name)
+                .ThenBy(error => error.At?.File, StringComparer.Ordinal).ThenBy(error => error.At?.Line)
+                .ThenBy(error => error.At?.Column).Select(error => error.Message).Distinct(),
+        ];
+        return lines.Length <= Most ? lines : [.. lines[..Most], ScenarioException.OneLine(
+            FormattableString.Invariant($"{files.Root.Name}: there are more errors; these are the first {Most}"))];
+    }
+
+    private void Examine(YamlNode written)
+    {
+        int format = ScenarioMigration.FormatOf(written);
+        written = ScenarioMigration.Migrate(written);
+        found.AddRange(ScenarioFormat.File.Mistakes(written, isComplete: true)
+            .Select(error => KeyHints.WithHome(error, written))
+            .DistinctBy(error => error.Message).Take(Most + 1));
+        if ((written as YamlMapping)?.Find("scenarios") is not { } list
+            || (list is YamlList && found.Exists(error => error.At == list.At.AsTuple))) return;
+        YamlMapping[] scenarios = [.. list.Each.OfType<YamlMapping>()];
+        try
+        {
+            ScenarioFormat.RefuseSameNames(
+                "scenario", [.. scenarios.Select(one => one.Find("name")).OfType<YamlScalar>()], name => name);
+        }
+        catch (ScenarioException twice)
+        {
+            found.Add(twice);
+        }
+
+        foreach (YamlMapping scenario in scenarios.DistinctBy(one => one.At))
+        {
+            if (found.Where(error => error.At?.Line < scenario.At.Line).DistinctBy(error => error.At).Count() > Most)
+                break;
+            // Check the whole grid too, since its strategies and cases can conflict with each other.
+            if (scenario.Find("grid") is not null) Readable(new Draft(scenario, []));
+            ExamineCells(scenario, format);
+        }
+    }
+
+    /// <summary>
+    /// Records a scenario's format errors and removes the invalid parts; null if one cannot be removed.
+    /// </summary>
+    private Draft? Readable(Draft draft)
+    {
+        for (int round = 0; round <= Most; round++)
+        {
+            ScenarioException[] errors =
+                [.. ScenarioFormat.Section.Mistakes(draft.Scenario, isComplete: true).Take(Most + 1)];
+            if (errors.Length == 0) return draft;
+            found.AddRange(errors.Where(error => !IsKnown(error, found))
+                .Select(error => KeyHints.WithHome(error, draft.Scenario)).ToArray());
+            Draft? next = draft;
+            foreach (ScenarioException error in errors) next = next?.Without(error);
+            if (next is null) return null;
+            draft = next;
+        }
+
+        return null;
+    }
+
+    private void ExamineCells(YamlMapping scenario, int format)
+    {
+        List<(Cell Cell, ScenarioException Error)> errors = [];
+        List<Cell> cells = [];
+        foreach (Cell cell in Cell.Of(scenario).Take(MostCells))
+        {
+            if (Readable(new Draft(cell.Scenario, [])) is not { } draft) continue;
+            cells.Add(cell);
+            errors.AddRange(ErrorsOf(draft, format).Select(error => (cell, error)));
+            if (errors.DistinctBy(one => one.Error.At).Count() > Most) break;
+        }
+
+        // Group errors about a whole section by their text, since their position differs between grid cells.
+        foreach (var same in errors.GroupBy(one =>
+            one.Cell.BeginsSection(one.Error) ? (null, TextOf(one.Error)) : (one.Error.At, one.Error.Rule)))
+        {
+            ScenarioException error = same.MinBy(one => one.Error.At?.Line).Error;
+            string where = Where([.. same.Select(one => one.Cell).Distinct()], [.. cells]);
+            found.Add(where.Length == 0 ? error : error.Reworded($"{error.Message} ({where})"));
+        }
+    }
+
+    private List<ScenarioException> ErrorsOf(Draft first, int format)
+    {
+        List<ScenarioException> errors = [];
+        for (Draft? draft = first; draft is not null && errors.Count <= Most;)
+        {
+            try
+            {
+                Plan.Sample(ScenarioFile.ParseDraft(files, format, draft.Scenario, draft.Unchecked));
+                break;
+            }
+            catch (ScenarioException error)
+            {
+                if (errors.Select(known => known.Message).Contains(error.Message)) break;
+                errors.Add(error);
+                draft = draft.Without(error);
+            }
+        }
+
+        return errors;
+    }
+
+    /// <summary>An error's message without its source position.</summary>
+    private static string TextOf(ScenarioException error) =>
+        error.Message[(error.Message.IndexOf(": ", StringComparison.Ordinal) + 1)..];
+
+    private static bool IsKnown(ScenarioException error, List<ScenarioException> known) =>
+        known.Exists(other => other.At == error.At);
+
+    /// <summary>Describes which grid cells have an error; empty if all do.</summary>
+    private static string Where(Cell[] some, Cell[] all)
+    {
+        if (some.Length == all.Length) return "";
+        string?[] strategies = [.. some.Select(cell => cell.Strategy).Distinct()];
+        string?[] cases = [.. some.Select(cell => cell.Case).Distinct()];
+        string ofStrategies = Named("strategy", "strategies", strategies);
+        string ofCases = Named("case", "cases", cases);
+        return some.Length == all.Count(cell => strategies.Contains(cell.Strategy)) ? $"in {ofStrategies}"
+            : some.Length == all.Count(cell => cases.Contains(cell.Case)) ? $"in {ofCases}"
+            : some.Length == strategies.Length * cases.Length ? $"in {ofStrategies} with {ofCases}"
+            : FormattableString.Invariant($"in strategy '{some[0].Strategy}' with case '{some[0].Case}', and in ")
+                + FormattableString.Invariant($"{some.Length - 1} more of the grid's cells");
+    }
+
+    private static string Named(string one, string several, string?[] names) =>
+        $"{(names.Length == 1 ? one : several)} {string.Join(", ", names.Select(name => $"'{name}'"))}";
+
+    /// <summary>A scenario reduced to one cell of its grid, or the whole scenario if it has no grid.</summary>
+    private sealed record Cell(YamlMapping Scenario, string? Strategy, string? Case)
+    {
+        public static IEnumerable<Cell> Of(YamlMapping scenario) =>
+            scenario.Find("grid") is not YamlMapping grid || grid.Find("strategies") is not YamlList strategies
+                ? [new Cell(scenario, null, null)]
+                : from strategy in strategies.Items
+                  from one in grid.Find("cases") is YamlList cases ? cases.Items : (IEnumerable<YamlNode?>)[null]
+                  let alone = grid.With("scoreboard", null).With("strategies", Yaml.List(strategy))
+                  select new Cell(scenario.With("grid", one is null ? alone : alone.With("cases", Yaml.List(one))),
+                      NameOf(strategy), NameOf(one));
+
+        /// <summary>
+        /// Whether an error points at a whole <c>protocol</c> or <c>upgrade</c> section of the scenario or its grid.
+        /// </summary>
+        public bool BeginsSection(ScenarioException error) => Scenario.Find("grid") is YamlMapping grid
+            && grid.Entries.SelectMany(entry => entry.Value.Each).OfType<YamlMapping>().Append(Scenario)
+                .Any(layer => layer.Find("protocol")?.At.AsTuple == error.At
+                    || layer.Find("upgrade")?.At.AsTuple == error.At);
+
+        private static string? NameOf(YamlNode? layer) => ((layer as YamlMapping)?.Find("name") as YamlScalar)?.Text;
+    }
+}

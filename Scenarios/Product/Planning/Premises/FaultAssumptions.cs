@@ -1,0 +1,153 @@
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
+using FlowSim.Faults;
+using FlowSim.Scenarios.Format;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>A scenario's faults, random outages and Byzantine nodes in sentences.</summary>
+internal static class FaultAssumptions
+{
+    private const int MostPeriods = 4, MostVariants = 2;
+
+    private static readonly NodeSet Nobody = new(0, []);
+
+    public static IEnumerable<string> Of(Scenario scenario, IEnumerable<WrittenFault> faults) =>
+        [.. Sentences(scenario, faults), .. OfLosses(faults)];
+
+    /// <summary>The faults of all sets, apart from those that a map or grid adds.</summary>
+    public static IEnumerable<string> Timed(Scenario scenario) =>
+    [
+        .. BySet(scenario, effective => Sentences(effective, effective.Faults)),
+        .. OfLosses(scenario.Sets.SelectMany(set => scenario.In(set).Faults)),
+    ];
+
+    /// <summary>The random outages and Byzantine nodes of all sets.</summary>
+    public static IEnumerable<string> Lasting(Scenario scenario) => BySet(scenario, OutagesAndLiars);
+
+    /// <summary>The sentences that hold in every set, and then the others with their sets. Of many, the last stands
+    /// for all.</summary>
+    private static IEnumerable<string> BySet(Scenario scenario, Func<Scenario, IEnumerable<string>> sentences)
+    {
+        if (scenario.Sets.All(set => set.Troubles is null)) return sentences(scenario);
+        (string Name, string[] Sentences)[] sets = [.. scenario.Sets.Select(set =>
+            (set.Name, sentences(Alone(scenario, set with { Faults = [], Liars = [] })).ToArray()))];
+        ILookup<string, string> holders = sets
+            .SelectMany(set => set.Sentences.Distinct(), (set, text) => (set.Name, Text: text))
+            .ToLookup(one => one.Text, one => one.Name);
+        string[] shared = [.. sets[0].Sentences.Where(text => holders[text].Count() == sets.Length)];
+        var own = holders.ExceptBy(shared, same => same.Key).ToArray();
+        if (own.Length <= MostVariants)
+            return [.. shared, .. own.Select(same => $"{same.Key.TrimEnd('.')} (in {Words.List([.. same])}).")];
+        return [.. shared, $"They vary by set. In {own[^1].First()}, {MetricFormatter.InLowerCase(own[^1].Key)}"];
+    }
+
+    private static Scenario Alone(Scenario scenario, ParameterSet set) => scenario.In(set) with { Sets = [set] };
+
+    private static IEnumerable<string> Sentences(Scenario scenario, IEnumerable<WrittenFault> faults)
+    {
+        foreach (var same in faults.GroupBy(fault => Clause(scenario, fault), fault => fault.During))
+        {
+            foreach (string when in Periods(scenario, [.. same])) yield return $"{same.Key}{when}.";
+        }
+    }
+
+    private static IEnumerable<string> OfLosses(IEnumerable<WrittenFault> faults)
+    {
+        LinkFault[] onLinks = [.. OnLinks(faults)];
+        if (onLinks.Any(fault => fault is LinkFault.Loss { LosesAll: false }))
+            yield return "Message loss ignores a message's size; for TCP on a lossy network, use 'packet-loss'.";
+        if (onLinks.Any(fault => fault is LinkFault.PacketLoss { LosesAll: false }))
+            yield return "Packet loss slows each message as in TCP, but messages do not queue behind each other.";
+    }
+
+    /// <summary>The size of proposals if packets are lost, since it then decides whether views fail.</summary>
+    public static IEnumerable<string> ProposalSize(Scenario scenario, PerSet<ParameterSet> sets)
+    {
+        string? size = sets.Where(LosesPackets)
+            .Number(set => scenario.In(set).Network.Sizes.Proposal, bytes => Invariant($"{bytes / 1_000m:0.###} kB"));
+        if (size is not null) yield return $"A proposal has {size}; larger ones lose far more time to packet loss.";
+
+        bool LosesPackets(ParameterSet set) =>
+            OnLinks(scenario.In(set).Faults).Any(fault => fault is LinkFault.PacketLoss { LosesAll: false });
+    }
+
+    private static IEnumerable<LinkFault> OnLinks(IEnumerable<WrittenFault> faults) =>
+        faults.OfType<WrittenFault.Link>().Select(link => link.Make(link.During, Nobody, Nobody));
+
+    private static IEnumerable<string> OutagesAndLiars(Scenario scenario)
+    {
+        if (scenario.Outages is { } outages)
+            yield return $"{Clause(scenario, outages.Of, "go offline")} at random, "
+                + $"for {StudyText.Interval(outages.Lasting)} "
+                + $"after an average of {StudyText.Interval(outages.Every)} online{Clock(scenario)}.";
+        foreach (WrittenByzantine liar in scenario.Liars)
+            yield return $"{Clause(scenario, liar.Who, "are Byzantine", isByzantine: true)} ({liar.Kind}).";
+    }
+
+    /// <summary>What follows a time that compression has not converted.</summary>
+    public static string Clock(Scenario scenario) => scenario.Compression is null ? "" : " (simulated time)";
+
+    public static string Period(Window during)
+    {
+        string from = StudyText.Span(during.From - SimTime.Zero);
+        if (during.Until == SimTime.Never) return $"from {from} on";
+        return $"from {from} to {StudyText.Span(during.Until - SimTime.Zero)}";
+    }
+
+    /// <summary>When alike faults apply, after a space. Those that overlap may add up, so each has its own phrase.
+    /// </summary>
+    private static IEnumerable<string> Periods(Scenario scenario, Window[] periods)
+    {
+        Window[] all = [.. periods.OrderBy(one => one.From)];
+        if (all.Zip(all.Skip(1)).Any(pair => pair.Second.From < pair.First.Until))
+            return all.SelectMany(one => Periods(scenario, [one]));
+        Window whole = new(all[0].From, all[^1].Until);
+        if (all[0] == new Window(SimTime.Zero, SimTime.Never)) return [""];
+        if (all.Length > MostPeriods) return [$" {Words.Count(all.Length, "time")} {Period(whole)}{Clock(scenario)}"];
+        return [$" {Words.List([.. all.Select(Period)])}{Clock(scenario)}"];
+    }
+
+    private static string Clause(Scenario scenario, WrittenFault fault) => fault switch
+    {
+        WrittenFault.AtNodes nodes =>
+            Clause(scenario, nodes.Who, nodes.Make(fault.During, Nobody).Effect.Wording.Description),
+        WrittenFault.Link link => $"Messages{End(scenario, "from", link.From)}{End(scenario, "to", link.To)} "
+            + NetworkText.EffectOf(link.Make(fault.During, Nobody, Nobody)),
+        WrittenFault.Partition partition => "The network is split between "
+            + Words.List([.. partition.Sides.Select(side => side is null ? "the rest" : Phrase(scenario, side))]),
+        _ => $"The fault '{fault.Written}' applies",
+    };
+
+    private static string End(Scenario scenario, string word, WrittenSelector? nodes) =>
+        nodes is null ? "" : $" {word} {Phrase(scenario, nodes)}";
+
+    /// <summary>A share in whole nodes. If those differ between the sets, it is only their upper bound.</summary>
+    private static string Phrase(Scenario scenario, WrittenSelector who, bool isByzantine = false)
+    {
+        if (who.SharePerMillion is null) return SelectorPhrase.Of(who);
+        if (Taken(scenario, who, isByzantine) is { } nodes) return SelectorPhrase.Of(who, nodes);
+        return $"up to {SelectorPhrase.Of(who)}";
+    }
+
+    private static NodeShare? Taken(Scenario scenario, WrittenSelector who, bool isByzantine)
+    {
+        NodeShare?[] shares = [.. scenario.Sets.DistinctBy(set => set.Population?.Nodes)
+            .Select(set => NodeSelection.ShareOf(who, scenario.In(set), isByzantine)).Distinct()];
+        return shares is [var common] ? common : null;
+    }
+
+    private static string Clause(Scenario scenario, WrittenSelector who, string predicate, bool isByzantine = false)
+    {
+        string subject = Phrase(scenario, who, isByzantine);
+        bool isOne = (who.Count ?? Taken(scenario, who, isByzantine)?.Count) == 1;
+        if (who is { Names: { } names, Role: null, IsDrawn: false })
+        {
+            isOne = names.Count == 1;
+            subject = $"{(isOne ? "node" : "nodes")} {subject}";
+        }
+
+        return $"{MetricFormatter.Capitalized(subject)} {(isOne ? Strings.Singular(predicate) : predicate)}";
+    }
+}

@@ -1,0 +1,30 @@
+using FlowSim.Analysis.Timeline;
+using FlowSim.Faults;
+using FlowSim.Scenarios.Format;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>A scenario's live changes in sentences.</summary>
+internal static class LiveChangeAssumptions
+{
+    /// <summary>A sentence for each change, which names its sets unless all have it.</summary>
+    public static IEnumerable<string> Of(Scenario scenario, PerSet<ParameterSet> sets)
+    {
+        ILookup<string, string> setsOf = (
+            from set in scenario.Sets
+            from change in set.LiveChanges
+            orderby change.At
+            from values in change.Values.GroupBy(value => value.Role)
+            select (Clause: Clause(change, values) + FaultAssumptions.Clock(scenario), set.Name))
+            .ToLookup(one => one.Clause, one => one.Name);
+        return setsOf.Select(same => $"{sets.Text(set => same.Contains(set.Name) ? same.Key : null)}.");
+    }
+
+    private static string Clause(WrittenLiveChange change, IGrouping<Role, LiveValue> values)
+    {
+        string when = change.Over == SimDuration.Zero ? $"at {StudyText.Span(change.At - SimTime.Zero)}"
+            : $"one by one, {FaultAssumptions.Period(new Window(change.At, change.At + change.Over))}";
+        string nodes = SelectorPhrase.Of(change.Of is { Names: not null } named ? named : change.NodesOf(values.Key));
+        return $"Operators set {LiveText.Of(values)} on {nodes} {when}";
+    }
+}

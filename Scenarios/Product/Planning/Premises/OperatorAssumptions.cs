@@ -1,0 +1,60 @@
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>The sentences on operators that studies and scripted upgrades share.</summary>
+internal static class OperatorAssumptions
+{
+    /// <summary>A time that may be drawn at random; null without a set.</summary>
+    public static string? Time<T>(PerSet<T> sets, Func<T, Quantiles> time)
+    {
+        bool anyVaries = false;
+        string? medians = sets.Time(set =>
+        {
+            Quantiles own = time(set);
+            bool varies = own.Value(0) != own.Value(ulong.MaxValue);
+            anyVaries |= varies;
+            double seconds = Math.Round(own.Value(1UL << 63) / 1e9, varies ? 0 : 3);
+            return SimDuration.FromMilliseconds((long)Math.Round(seconds * 1e3));
+        });
+        return anyVaries ? $"a median of {medians}" : medians;
+    }
+
+    /// <summary>A sentence for each of the values that is given.</summary>
+    /// <param name="section">The key under which a file writes <c>operators</c>.</param>
+    public static IEnumerable<AssumptionRow> Habits(
+        string section, string? swapDelay, string? downtime, string? ledger = null)
+    {
+        if (swapDelay is not null)
+            yield return $"Operators swap the software after {swapDelay}.".Wording($"{section}.operators.swap-delay");
+        if (downtime is not null) yield return $"A restart takes {downtime}.".Wording($"{section}.operators.downtime");
+        if (ledger is not null) yield return $"Execution nodes use {ledger}.";
+    }
+
+    /// <summary>A sentence on the sets that may restore a node; none without any.</summary>
+    public static IEnumerable<AssumptionRow> Restore<T>(PerSet<T> sets, Func<T, Quantiles> load)
+    {
+        if (Time(sets, load) is { } time && !OldPlanning.RestoresWithoutLoading)
+            yield return $"A restored execution node loads its state for {time}.".Wording("processing.load-state");
+    }
+
+    /// <summary>A sentence on the sets that may roll a node back; none without any.</summary>
+    public static IEnumerable<string> Reload<T>(PerSet<T> sets, Func<T, Quantiles> load)
+    {
+        if (Time(sets, load) is { } time) yield return $"A rolled-back node loads its state for {time}.";
+    }
+
+    public static IEnumerable<string> Recovery<T>(PerSet<T> all, Func<T, WrittenRunbook?> written)
+    {
+        Runbook Of(T set) => written(set)!.Spec;
+        if (all.Time(set => written(set)?.Spec.Alert.For) is not { } alert) yield break;
+        PerSet<T> sets = all.Where(set => written(set) is not null);
+        yield return $"Operators are alerted when a node fails, or when nothing is sealed for {alert}.";
+        yield return $"A diagnosis takes {Time(sets, set => Of(set).Alert.Diagnosis)}, a bug's fix "
+            + $"{sets.Time(set => Of(set).FixAfter)}, and a spork {sets.Time(set => Of(set).SporkAfter)}.";
+        if (sets.Text(set => Of(set).TriesEmergencySealing ? "refusing verifiers" : null) is { } whom)
+            yield return $"Emergency sealing overrides {whom}.";
+    }
+}

@@ -1,0 +1,232 @@
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>The rows of an answer's assumptions: those of a scenario, and what each condition changes.</summary>
+internal static class ScenarioAssumptions
+{
+    private const string RatePath = "pipeline.workload.rate";
+
+    private static readonly string[] Labels =
+    [
+        "release", "bug", "nodes", "operators", "hcu", "spork", "recovery", "faults", "changes", "load", "schedule",
+        "period", "network",
+    ];
+
+    /// <summary>The keys whose values the sentences give, with the label of those sentences.</summary>
+    private static readonly (string Key, string Label)[] Worded =
+    [
+        ("change.chunks-affected", "release"), ("change.bug", "bug"), ("restarts.every", "nodes"),
+        ("restarts.for", "nodes"), ("restarts.of", "nodes"), ("restores.every", "nodes"),
+        ("operators.downtime", "operators"), ("operators.swap-delay", "operators"), ("early.execution", "hcu"),
+        ("early.verification", "hcu"), (RatePath, "load"), ("pipeline.workload.steps", "load"),
+        ("epoch.behind-schedule", "schedule"),
+    ];
+
+    /// <param name="conditions">The scenario under each condition that the answer covers.</param>
+    /// <param name="release">The sentences on the images of a scripted upgrade.</param>
+    public static IReadOnlyList<AssumptionRow> Of(Scenario scenario, Scenario[] conditions, IEnumerable<string> release)
+    {
+        AssumptionRow[] usual = Sentences(scenario);
+        bool mayHaveBug = conditions.Any(there => !there.StudyPremises.Contains(StudyAssumptions.NoBug));
+        List<AssumptionRow> rows =
+        [
+            .. release.Under("release").Concat(FaultAssumptions.Timed(scenario).Under("faults", keys: ""))
+                .Concat(usual).GroupBy(one => (one.Label, IsStated: IsStated(scenario, one)),
+                    one => mayHaveBug && one == StudyAssumptions.NoBug ? "The base case has no bug." : one.Text)
+                .OrderBy(same => Array.IndexOf(Labels, same.Key.Label))
+                .Select(same => new AssumptionRow(same.Key.Label, string.Join(' ', same)) { IsStated = same.Key.IsStated }),
+        ];
+        if (Settings(scenario.VariantLayers.Above, usual) is { } own) Add(scenario, own);
+        foreach (Scenario there in conditions) Add(there, string.Join(' ', Changes(scenario, usual, there)));
+        return rows;
+
+        // The network's rows stay the last. A model variant may come from the profile, and a condition never does.
+        void Add(Scenario there, string text)
+        {
+            string name = there.World!;
+            bool isStated = scenario.Conditions.Contains(name)
+                && Sentences(there).Except(usual).All(one => IsStated(there, one));
+            rows.Insert(rows.FindIndex(row => row.Label is "network"),
+                new(rows.Exists(row => Suggestions.IsSame(row.Label, name)) ? $"under {name}" : name, text)
+                { IsStated = isStated });
+        }
+    }
+
+    /// <summary>A study with the list of its assumptions: its premises by topic, and then its details.</summary>
+    public static Scenario Described(Scenario study, IReadOnlyList<string> details)
+    {
+        PerSet<ParameterSet> sets = SetsOf(study);
+        AssumptionRow[] all =
+            [.. Load(study, sets).Under("load"), new("network", Network(study, sets).Text), .. study.StudyPremises];
+        string[] summary = [.. all.GroupBy(one => one.Label, one => one.Text)
+            .OrderBy(same => Array.IndexOf(Labels, same.Key)).Select(same => string.Join(' ', same))];
+        return study with { StudySummary = summary, StudyAssumptions = [.. summary, .. details] };
+    }
+
+    public static IEnumerable<AssumptionRow> Under(this IEnumerable<string> sentences, string label, string? keys = null) =>
+        sentences.Select(text => new AssumptionRow(label, text) { Keys = keys });
+
+    public static IEnumerable<AssumptionRow> Under(this IEnumerable<AssumptionRow> sentences, string label) =>
+        sentences.Select(one => one with { Label = label });
+
+    /// <summary>A sentence that only puts some keys in words.</summary>
+    public static AssumptionRow Wording(this string sentence, params string[] keys) =>
+        new("", sentence) { Keys = string.Join(' ', keys) };
+
+    private static bool IsStated(Scenario scenario, AssumptionRow one) =>
+        one.Keys?.Split(' ', StringSplitOptions.RemoveEmptyEntries).All(path => IsWritten(scenario, path)) is true;
+
+    private static bool IsWritten(Scenario scenario, string path)
+    {
+        if (scenario.Inputs is not { } inputs) return false;
+        YamlNode?[] written = [inputs.Text.Source, .. inputs.Sets.Select(set => set.Sections),
+            .. scenario.VariantLayers.Above.Select(one => one.World)];
+        return written.OfType<YamlNode>().Any(keys => KeyPath.Values(keys, path).Any());
+    }
+
+    /// <summary>All sentences but those on timed faults, which a condition adds to or clears.</summary>
+    private static AssumptionRow[] Sentences(Scenario scenario)
+    {
+        PerSet<ParameterSet> sets = SetsOf(scenario);
+        return
+        [
+            .. FaultAssumptions.ProposalSize(scenario, sets).Under("faults"),
+            .. FaultAssumptions.Lasting(scenario).Under("faults", keys: ""),
+            .. Load(scenario, sets).Under("load"),
+            .. LiveChangeAssumptions.Of(scenario, sets).Under("changes", keys: ""),
+            .. Schedule(sets).Under("schedule", keys: ""), Network(scenario, sets) with { Label = "network" },
+            .. scenario.IsStudy ? scenario.StudyPremises : Scripted(scenario, sets),
+        ];
+    }
+
+    private static PerSet<ParameterSet> SetsOf(Scenario scenario) =>
+        new(scenario.Sets, set => set.Swept.Count > 0 ? set.Written!.Series ?? "" : set.Name);
+
+    private static List<string> Changes(Scenario scenario, AssumptionRow[] usual, Scenario there)
+    {
+        ModelVariant[] layers = [.. there.VariantLayers.Above
+            .ExceptBy(scenario.VariantLayers.Above.Select(one => one.Name.At), one => one.Name.At)];
+        List<AssumptionRow> changed = [.. Sentences(there)];
+        foreach (AssumptionRow one in usual) changed.Remove(one);
+        List<string> sentences = [.. FaultAssumptions.Of(there, layers.SelectMany(one => one.Faults))];
+        if (sentences.Count > 0 && FaultAssumptions.Timed(scenario).Any())
+            sentences[0] = $"In addition, {MetricFormatter.InLowerCase(sentences[0])}";
+        sentences.AddRange(changed.Select(one => one.Text));
+        if (Settings(layers, changed) is { } settings) sentences.Add(settings);
+        if (sentences.Count == 0) sentences.Add("It changes nothing.");
+        if (layers is [{ Chance.Share: var chance }])
+            sentences.Add($"This happens in {Scalars.Percent.TextOf(chance)} of upgrades.");
+        return sentences;
+    }
+
+    /// <summary>A sentence with the written keys that no other sentence tells; null for none.</summary>
+    private static string? Settings(IEnumerable<ModelVariant> layers, IReadOnlyList<AssumptionRow> told)
+    {
+        string[] worded = [.. Worded.Where(one => told.Any(sentence => Suggestions.IsSame(sentence.Label, one.Label)))
+            .Select(one => one.Key)];
+        string[] settings = [.. layers.SelectMany(one => Leaves(one.World, "").Concat(Leaves(one.Study, ""))
+            .Concat(one.Cleared.Select(key => $"{key} to []")))];
+        return settings is [] ? null : $"It sets {Words.List(settings, settings.Length)}.";
+
+        IEnumerable<string> Leaves(YamlNode? node, string path)
+        {
+            if (node is null || worded.Contains(path)) return [];
+            if (node is YamlMapping keys && (keys.Entries.Count > 0 || path is ""))
+                return keys.Entries.SelectMany(one => Leaves(one.Value, $"{path}.{one.Key.Text}".TrimStart('.')));
+            return [$"{path} to {ScenarioException.OneLine(FlowText.Inner(node))}"];
+        }
+    }
+
+    private static AssumptionRow Network(Scenario scenario, PerSet<ParameterSet> sets)
+    {
+        string? count = sets.Number(set => (set.Population?.Nodes ?? scenario.Nodes).Count, all => Invariant($"{all}"));
+        string nodes = count is "1" ? "node" : "nodes";
+        if (scenario.NodeLists.All(all => all.All(node => node.Role is Role.Consensus)))
+            return $"The network has {count} consensus {nodes}, and no other role.".Wording("nodes");
+        bool hasPipeline = scenario.Sets.Any(set => (set.Pipeline ?? scenario.Pipeline) is not null);
+        return hasPipeline ? $"The network has {count} {nodes}.".Wording("nodes")
+            : $"The network has {count} {nodes}, but only consensus is simulated.";
+    }
+
+    private static IEnumerable<string> Schedule(PerSet<ParameterSet> sets)
+    {
+        string? offset = sets.Text(set => set.Epoch.BehindSeconds is not 0 and var late
+            ? Invariant($"{Math.Abs(late)} s {(late > 0 ? "behind" : "ahead of")} schedule")
+            : null);
+        if (offset is not null) yield return $"The run starts {offset}.";
+    }
+
+    private static IEnumerable<AssumptionRow> Load(Scenario scenario, PerSet<ParameterSet> all)
+    {
+        if (scenario.Inputs is null) yield break;
+        bool isStudyDefault = scenario.IsStudy && !IsWritten(scenario, RatePath);
+        if (!isStudyDefault && !IsWritten(scenario, "pipeline.workload")) yield break;
+
+        WrittenPipeline? Of(ParameterSet set) => set.Pipeline ?? scenario.Pipeline;
+        static string Rate(long calls) => Invariant($"{calls / 1_000m:0.###}");
+        if (all.Number(set => Of(set)?.Spec.Workload.CallsPerThousandSeconds, Rate) is not { } rate) yield break;
+        bool isAssumed = isStudyDefault && !KeyPath.Values(scenario.OfProfile, RatePath).Any();
+        string origin = isAssumed ? ", an assumption, as the profile has no load" : "";
+        string load =
+            rate is "0" ? "no transactions" : $"{rate} {(rate is "1" ? "request" : "requests")} per second{origin}";
+        yield return $"Clients send {load}.".Wording(RatePath);
+        string? steps = all.Text(set => Of(set)?.Spec.Workload.Steps.ToArray() is [_, ..] own
+            ? Words.List([.. own.Select(step =>
+                $"{Rate(step.CallsPerThousandSeconds)} per second {FaultAssumptions.Period(step.During)}")])
+            : null);
+        if (steps is not null) yield return $"The rate changes to {steps}{FaultAssumptions.Clock(scenario)}.".Wording();
+    }
+
+    private static IEnumerable<AssumptionRow> Scripted(Scenario scenario, PerSet<ParameterSet> all)
+    {
+        WrittenUpgrade? Upgrade(ParameterSet set) => set.Upgrade ?? scenario.Upgrade;
+        WrittenOperator Of(ParameterSet set) => Upgrade(set)!.WrittenOperator;
+        PerSet<ParameterSet> sets = all.Where(set => Upgrade(set) is not null);
+        if (OperatorAssumptions.Time(sets, set => Of(set).Spec.Downtime) is not { } downtime) return [];
+
+        string clock = FaultAssumptions.Clock(scenario);
+        List<AssumptionRow> nodes = [];
+        if (sets.Time(set => Of(set).Restarts?.Plan.MeanUptime) is { } restarts)
+            nodes.Add($"On average, each selected node restarts every {restarts}{clock}.".Wording());
+        if (sets.Time(set => Of(set).Restarts?.Plan.Lasting) is { } offline)
+            nodes.Add($"The selected nodes go offline for {offline}{clock}.".Wording());
+        if (sets.Time(set => Of(set).Restores?.Rate.MeanBetween) is { } restores)
+            nodes.Add($"On average, each selected node is restored from a backup every {restores}{clock}.".Wording());
+        nodes.AddRange(OperatorAssumptions.Restore(sets.Where(set => MayRestore(Upgrade(set)!)),
+            set => (set.Processing ?? scenario.Processing).LoadState));
+        if (sets.Text(set => Listed(Of(set).Spec.Crashes.Select(Crash))) is { } crashes)
+            nodes.Add($"On average, {crashes}{clock}.".Wording());
+        string? diagnosis = OperatorAssumptions.Time(
+            sets.Where(set => Upgrade(set)!.Recoveries.Count > 0), set => Upgrade(set)!.Recoveries[0].Plan.Diagnosis);
+        List<string> recovery = [.. OperatorAssumptions.Recovery(sets, set => Upgrade(set)!.Runbook)];
+        if (diagnosis is not null) recovery.Add($"The diagnosis for the first scripted repair takes {diagnosis}.");
+        recovery.AddRange(OperatorAssumptions.Reload(
+            sets.Where(set => MayRollBack(Upgrade(set)!)), set => (set.Processing ?? scenario.Processing).LoadState));
+        string? swapDelay = OperatorAssumptions.Time(sets, set => Of(set).Spec.SwapDelay);
+        List<AssumptionRow> operators = [.. OperatorAssumptions.Habits("upgrade", swapDelay, downtime + clock)];
+        // A grid's mistakes are its cases, which its results name.
+        if (scenario.Grid is null && sets.Text(set => Listed(Upgrade(set)!.Acts.Select(Mistake))) is { } mistakes)
+            operators.Add($"By mistake, they carry out {mistakes}{clock}.".Wording());
+        return [.. nodes.Under("nodes"), .. operators.Under("operators"), .. recovery.Under("recovery")];
+    }
+
+    private static bool MayRestore(WrittenUpgrade upgrade) => upgrade.WrittenOperator.Restores is not null
+        || upgrade.Acts.Any(act => act.Kind is ActFormat.Restore or ActFormat.Clone);
+
+    private static bool MayRollBack(WrittenUpgrade upgrade) => upgrade.Runbook is not null
+        || upgrade.Recoveries.SelectMany(recovery => recovery.Steps).Any(step => step.What is Remedy.RollBack);
+
+    private static string Crash(Upgrades.CrashRate rate) =>
+        $"each {NodesFormat.NameOf(rate.Role)} node crashes every {StudyText.Interval(rate.MeanBetween)}";
+
+    private static string Mistake(WrittenAct act) =>
+        $"'{act.Kind}' on {SelectorPhrase.Of(act.Of)} at {StudyText.Span(act.At - SimTime.Zero)}"
+        + (act.Image is { } image ? $" with image {image.Text}" : "");
+
+    private static string? Listed(IEnumerable<string> all) => all.ToArray() is [_, ..] some ? Words.List(some) : null;
+}

@@ -1,0 +1,149 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>The model variants of a scenario: its conditions and the alternatives to its assumptions.</summary>
+/// <remarks>A variant is named after what it changes: a condition (<c>tenth-away</c>), an assumption
+/// (<c>placement=north-america</c>), or a comma-separated list of these. A scenario in a variant is an ordinary
+/// scenario named <c>NAME@WORLD</c>, which <c>--scenario</c> accepts.</remarks>
+internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile)
+{
+    private const string NotAssumed = "there is no assumption or alternative";
+
+    private IReadOnlyList<Assumption>? inputs;
+
+    /// <summary>All assumptions; the scenario's override the profile's of the same name.</summary>
+    public IReadOnlyList<Assumption> Assumed { get; } =
+    [
+        .. profile.Assumed.Where(one => !scenario.Assumed.Any(own => IsCalled(own.Name, one.Name.Text))),
+        .. scenario.Assumed,
+    ];
+
+    /// <summary>The files that the scenario references; required to vary a study's inputs.</summary>
+    internal SourceFiles? Files { get; init; }
+
+    /// <summary>The name of the variant with these alternatives.</summary>
+    public static string NameOf(params IEnumerable<(string Assumption, string Instead)> otherwise) =>
+        string.Join(',', otherwise.Select(one => new VariantPart(one.Assumption, one.Instead).Text));
+
+    /// <summary>A scenario's name in a variant; a null variant is the base case.</summary>
+    public static string NameIn(string scenario, string? world) => new ScenarioName(scenario, world).Text;
+
+    /// <summary>Splits a name into the scenario and its variant, if any.</summary>
+    public static (string Scenario, string? World) Parts(string name)
+    {
+        var decoded = ScenarioName.Decode(name);
+        return (decoded.InFile, decoded.Variant);
+    }
+
+    /// <summary>
+    /// A model variant's overrides, split by precedence. The profile's assumptions rank below the scenario's keys; all
+    /// other overrides rank above them.
+    /// </summary>
+    /// <exception cref="ScenarioException">The variant is unknown.</exception>
+    public (IReadOnlyList<ModelVariant> Below, IReadOnlyList<ModelVariant> Above) LayersOf(string? world)
+    {
+        ModelVariant[] all = [.. VariantPart.Decode(world).Select(part => Variant(part, world))];
+        ModelVariant[] above = [.. all.Where(one => !IsBelow(one)).OrderBy(one => one.OverridesSets)];
+        YamlMapping[] own = [.. above.Select(one => one.World), scenario.World];
+        bool isPlaced = own.Any(keys => NetworkOf(keys)?.Find(NetworkFormat.Placement.Key) is { SaysNothing: false });
+        IEnumerable<ModelVariant> below = all.Where(IsBelow).Select(one => isPlaced ? WithoutRolePlacement(one) : one);
+        return ([.. below.Select(one => WithoutNodeSwitchesSetIn(own, one))], above);
+    }
+
+    /// <summary>A scenario's switch covers every node, so it also overrides what a profile assumes of some.</summary>
+    private static ModelVariant WithoutNodeSwitchesSetIn(YamlMapping[] own, ModelVariant variant)
+    {
+        (string section, string key) = (ModelFormat.Pipeline.Key, OwnSwitchesFormat.Key.Key);
+        if (variant.World.Find(section) is not YamlMapping pipeline
+            || pipeline.Find(key) is not YamlList groups) return variant;
+        string[] written = [.. own.SelectMany(keys => SwitchesIn(keys.Find(section)))];
+        YamlNode[] open = [.. groups.Items.Where(group => SwitchesIn(group).Except(written).Any())];
+        YamlMapping rest = pipeline.With(key, open.Length > 0 ? groups with { Items = open } : null);
+        return variant with { World = variant.World.With(section, rest) };
+    }
+
+    private static IEnumerable<string> SwitchesIn(YamlNode? keys) =>
+        ((keys as YamlMapping)?.Find("switches") as YamlMapping)?.Entries.Select(entry => entry.Key.Text) ?? [];
+
+    /// <summary>A scenario's placement covers every role, so it also overrides what a profile assumes of one.</summary>
+    private static ModelVariant WithoutRolePlacement(ModelVariant variant)
+    {
+        if (NetworkOf(variant.World) is not { } network) return variant;
+        YamlMapping rest = network.With(NetworkFormat.RolePlacement.Key, null);
+        return variant with { World = variant.World.With(ModelFormat.Network.Key, rest) };
+    }
+
+    private static YamlMapping? NetworkOf(YamlMapping keys) => keys.Find(ModelFormat.Network.Key) as YamlMapping;
+
+    /// <summary>The sets that the parts of a model variant do not reach.</summary>
+    internal IEnumerable<CancelledOverride> CancelledIn(string? variantName, IReadOnlyList<WrittenSet> sets) =>
+        from part in VariantPart.Decode(variantName)
+        let variant = Variant(part, variantName)
+        from cancelled in Overrides.Cancelled(
+            part.Text, Overrides.WithImplied(scenario, variant), sets, IsBelow(variant) ? scenario.World : null)
+        select cancelled;
+
+    /// <summary>The names of the variants that the scenario itself defines or lists.</summary>
+    internal IEnumerable<string> Written => scenario.Conditions.Select(one => one.Name).Concat(scenario.Challenge)
+        .Select(name => name.Text).Concat(scenario.Assumed.SelectMany(one =>
+            one.Instead.Select(other => NameOf((one.Name.Text, other.Name.Text)))));
+
+    private bool IsBelow(ModelVariant variant) =>
+        !variant.OverridesSets && profile.Assumed.Any(one => one.Instead.Contains(variant));
+
+    private ModelVariant Variant(VariantPart part, string? variantName)
+    {
+        SourcePosition? at = scenario.Challenge.FirstOrDefault(challenge => IsCalled(challenge, variantName))?.At;
+        if (part is not (var name, { } value))
+            return Named(part.Name, scenario.Conditions, one => one.Name, "there is no condition", at);
+        IReadOnlyList<Assumption> known = Assumed;
+        if (Files is not null && !Assumed.Any(one => IsCalled(one.Name, name)))
+        {
+            known = [.. Assumed, .. inputs ??= StudyInputs.Of(scenario, profile, Files)];
+            InputPath? input = InputList.Called(name);
+            if (inputs.Where(one => IsCalled(one.Name, input?.Field.Range?.Name))
+                .SelectMany(one => one.Instead.Concat(one.Unlisted))
+                .FirstOrDefault(one => IsCalled(one.Name, value)) is { } level) return level;
+            bool isListed = input?.Count is not null && inputs.Any(one => IsCalled(one.Name, name));
+            if (input is not null && !isListed && (!input.IsOfStudy || scenario.Study is not null))
+                return WithValue(input, new YamlScalar(at ?? scenario.At, value, IsQuoted: false));
+        }
+
+        Assumption assumption = Named(name, known, one => one.Name, NotAssumed, at);
+        return Named(value, assumption.Instead, one => one.Name, NotAssumed, at);
+    }
+
+    /// <summary>The variant <c>INPUT=VALUE</c>.</summary>
+    private ModelVariant WithValue(InputPath input, YamlScalar value)
+    {
+        if (input.Refusal is { } why) throw value.At.Error($"a variant cannot set '{input.Path}'; {why}");
+        YamlMapping keys = input.PutInScenario(Yaml.Mapping(), value);
+        VariantFormat.Section.Check(keys);
+        if (scenario.Study is not null) StudyConflicts.RefuseInCondition(keys);
+        // A study is planned again with an input that its schedule depends on.
+        return StudyInputs.Variant(value.Text, keys) with { IsInput = input.Entry is null };
+    }
+
+    /// <summary>Finds the planned runs that repeat the given runs in a model variant.</summary>
+    public static IReadOnlyList<PlannedRun> Of(IReadOnlyList<PlannedRun> runs, IReadOnlyList<PlannedRun> plan)
+    {
+        HashSet<RunKey> keys = [.. runs.Select(run => run.Key)];
+        return [.. plan.Where(run => run.Scenario.World is not null && !keys.Contains(run.Key)
+            && keys.Contains(run.Key with { Scenario = run.Scenario.NameInFile }))];
+    }
+
+    private static T Named<T>(string wanted, IReadOnlyList<T> all, Func<T, YamlScalar> nameOf, string lack, SourcePosition? at)
+    {
+        if (all.FirstOrDefault(entry => IsCalled(nameOf(entry), wanted)) is { } found) return found;
+        string problem = $"{lack} '{wanted}'; " + (all.Count > 0
+            ? Suggestions.Allowed(wanted, [.. all.Select(one => nameOf(one).Text)])
+            : "define it under 'conditions', or write ASSUMPTION=ALTERNATIVE, as in placement=north-america");
+        throw at?.Error(problem) ?? new ScenarioException(problem);
+    }
+
+    private static bool IsCalled(YamlScalar name, string? text) => name.Text == text;
+}

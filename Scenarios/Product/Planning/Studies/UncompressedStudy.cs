@@ -1,0 +1,38 @@
+using FlowSim.Scenarios.Format;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>One parameter set of an upgrade study in real (uncompressed) time, for describing it to the user.</summary>
+/// <param name="Variant">The variant, in simulated time.</param>
+/// <param name="Simulated">The schedule of the study's runs.</param>
+/// <param name="Clock">Converts between simulated and real time.</param>
+/// <param name="Period">The divergence window and run duration.</param>
+internal sealed record UncompressedStudy(StudyVariant Variant, StudySchedule Simulated, StudyClock Clock, StudyPeriod Period)
+{
+    public WrittenStudy Study => Variant.Real.Study;
+
+    public StudyNetwork Network => Variant.Real.Network;
+
+    public StudyWaves Waves => Variant.Real.Waves;
+
+    /// <summary>The study's settings in every set, including this one.</summary>
+    public IEnumerable<WrittenStudy> All => Simulated.Variants.Select(one => one.Real.Study);
+
+    public SimDuration WavesFrom => StudySchedule.Seconds(Clock.Real(Simulated.TimesOf(Variant).WavesFrom));
+
+    /// <summary>The time that the simulated waves stand for, which is longer than written where compression does not
+    /// shorten all of it.</summary>
+    public SimDuration WavesLength =>
+        Clock.KeepsRollout || Waves.OneByOne is not null ? Clock.Real(Variant.Waves.Length) : Waves.Length;
+
+    public SimDuration ActivationTime => Clock.Real(Simulated.ActivationTime);
+
+    /// <summary>How long the window stays open after the rollouts' planned end; negative if it closes before.
+    /// </summary>
+    public SimDuration AfterRollout => Clock.Real(Observed - Simulated.RolloutEnd);
+
+    public SimDuration WindowUntil => StudySchedule.Seconds(Clock.Real(Observed));
+
+    /// <summary>The window's end in simulated time, without a spork's pause.</summary>
+    public SimDuration Observed => Period.Window.Until - SimTime.Zero - Period.Window.Pause;
+}

@@ -1,0 +1,85 @@
+namespace FlowSim.Scenarios.Reading;
+
+/// <summary>A user's files as bytes.</summary>
+/// <param name="Name">The scenario file's name in messages.</param>
+/// <param name="Root">The scenario file.</param>
+/// <param name="Included">The files it references, keyed by path as written.</param>
+internal sealed record PackedFiles(string Name, byte[] Root, IReadOnlyDictionary<string, byte[]> Included);
+
+/// <summary>A scenario file and every file it references.</summary>
+internal sealed class SourceFiles
+{
+    private readonly Dictionary<string, byte[]> included = [];
+    private readonly Dictionary<(string Mention, string? Scenario), Func<InputFile, byte[]>> excerpts = [];
+    private readonly IReadOnlyDictionary<string, byte[]> packed = new Dictionary<string, byte[]>();
+    private readonly string folder;
+    private readonly string shownFolder;
+
+    /// <summary>Loads the scenario file.</summary>
+    public SourceFiles(string path)
+    {
+        Root = InputFile.Read(path, path, problem => new ScenarioException(problem));
+        folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
+        shownFolder = Path.GetDirectoryName(path) ?? "";
+    }
+
+    /// <summary>Takes an in-memory scenario; its references are relative to the working directory.</summary>
+    public SourceFiles(InputFile root)
+    {
+        Root = root;
+        folder = Path.GetFullPath(".");
+        shownFolder = "";
+    }
+
+    private SourceFiles(PackedFiles files) : this(InputFile.Of(files.Name, files.Root)) => packed = files.Included;
+
+    public InputFile Root { get; }
+
+    /// <summary>Loads a referenced file, relative to the scenario file.</summary>
+    public InputFile Include(YamlScalar mention) => Include(mention, file => file.Bytes);
+
+    /// <summary>Loads a referenced file of which only a part is read.</summary>
+    /// <param name="mention">The reference.</param>
+    /// <param name="excerpt">Makes a file of that part alone, which reads like the whole.</param>
+    /// <param name="scenario">The scenario that reads the file so; null if the excerpt serves every reader.</param>
+    internal InputFile Include(YamlScalar mention, Func<InputFile, byte[]> excerpt, string? scenario = null)
+    {
+        string shown = Path.Combine(shownFolder, mention.Text);
+        InputFile file = packed.TryGetValue(mention.Text, out byte[]? bytes)
+            ? InputFile.Of(shown, bytes)
+            : InputFile.Read(Path.Combine(folder, mention.Text), shown, mention.At.Error);
+        included[mention.Text] = file.Bytes;
+        excerpts[(mention.Text, scenario)] = excerpt;
+        return file;
+    }
+
+    /// <summary>Reduces a referenced file that is too large to pack. The result takes the file's place.</summary>
+    /// <param name="reduce">Gets the file and its name in messages.</param>
+    internal byte[] Digest(YamlScalar mention, Func<Stream, string, byte[]> reduce)
+    {
+        if (included.TryGetValue(mention.Text, out byte[]? known)) return known;
+        string shown = Path.Combine(shownFolder, mention.Text);
+        return included[mention.Text] = packed.GetValueOrDefault(mention.Text) ?? InputFile.Opened(
+            Path.Combine(folder, mention.Text), shown, mention.At.Error, file => reduce(file, shown));
+    }
+
+    /// <summary>Whether the packed files have this name. A stored plan also packs its built-in profile.</summary>
+    internal bool IsPacked(string name) => packed.ContainsKey(name);
+
+    /// <summary>Packs the user's files, so that another FlowSim process reads identical input.</summary>
+    public PackedFiles Pack() => new(Root.Name, Root.Bytes, included);
+
+    /// <summary>What may be stored of a referenced file: the part that was read, without the user's other data.
+    /// </summary>
+    internal byte[] Excerpt(string mention, string scenario)
+    {
+        // A file that only other scenarios read gets the excerpt of the first of them.
+        Func<InputFile, byte[]>? excerpt = excerpts.GetValueOrDefault((mention, null))
+            ?? excerpts.GetValueOrDefault((mention, scenario))
+            ?? excerpts.FirstOrDefault(other => other.Key.Mention == mention).Value;
+        return excerpt?.Invoke(InputFile.Of(mention, included[mention])) ?? included[mention];
+    }
+
+    /// <summary>Restores packed files without reading the disk.</summary>
+    public static SourceFiles Unpack(PackedFiles files) => new(files);
+}

@@ -1,0 +1,166 @@
+using System.Text.RegularExpressions;
+
+namespace FlowSim.Scenarios.Reading;
+
+/// <summary>"Did you mean …?" by edit distance.</summary>
+internal static class Suggestions
+{
+    private const int LongestList = 32;
+    private const int Shown = 8;
+    private const int LongestName = 100;
+
+    /// <summary>Lists the allowed words, with a suggestion if one is close.</summary>
+    /// <param name="written">The user's word.</param>
+    /// <param name="allowed">All allowed words; a long list is cut to the nearest.</param>
+    /// <param name="lister">A command that prints a long list in full.</param>
+    public static string Allowed(string written, IReadOnlyList<string> allowed, string? lister = null)
+    {
+        if (allowed.Count <= LongestList) return All(written, allowed);
+        string all = lister is null ? "" : $" ({lister} lists all)";
+        return FormattableString.Invariant($"the {Shown} nearest of {allowed.Count} allowed{all}: ")
+            + $"{string.Join(", ", NearestOf(written, allowed))}{Suggestion(written, allowed)}";
+    }
+
+    /// <summary>Lists all allowed words, however many, with a suggestion if one is close.</summary>
+    internal static string All(string written, IReadOnlyList<string> allowed) =>
+        $"allowed: {string.Join(", ", allowed)}{Suggestion(written, allowed)}";
+
+    /// <summary>
+    /// Whether two words differ only in case and punctuation, as <c>minTimeout</c> and <c>min-timeout</c> do.
+    /// </summary>
+    public static bool IsSame(string a, string b) =>
+        a.Length <= LongestName && b.Length <= LongestName
+        && HasLetters(a, Letters(b));
+
+    /// <summary>The unique word that matches, ignoring case and punctuation; null if there is none, or
+    /// several.</summary>
+    public static string? Same(string written, IReadOnlyList<string> words)
+    {
+        if (words.Contains(written)) return written;
+        if (written.Length > LongestName) return null;
+        string letters = Letters(written);
+        string[] same = [.. words.Where(word => HasLetters(word, letters))];
+        return letters.Length > 0 && same is [var only] ? only : null;
+    }
+
+    /// <summary>
+    /// Suggests the name that shares the most words with the user's input: <c>hotstuff-min-timeout</c> for
+    /// <c>timeout</c>. Null if several tie, or fewer than half of the words are shared. Two names of two words each
+    /// that share one, such as <c>start-delay</c> and <c>swap-delay</c>, name different things.
+    /// </summary>
+    public static string? ByWords(string written, IReadOnlyList<string> names)
+    {
+        if (written.Length > LongestName) return null;
+        string[] words = WordsOf(written);
+        return names.Select(name => (Name: name, Shared: Shared(words, WordsOf(name)))).Where(one => one.Shared >= 0.5)
+            .GroupBy(one => one.Shared).MaxBy(same => same.Key)?.ToArray() is [var best] ? best.Name : null;
+    }
+
+    /// <summary>Returns " (did you mean 'x'?)", or nothing when no word is close.</summary>
+    public static string Suggestion(string written, IReadOnlyList<string> words) =>
+        Closest(written, words) is { } best ? $" (did you mean '{best}'?)" : "";
+
+    /// <summary>The likely intended word; null if none is close.</summary>
+    internal static string? Closest(string written, IReadOnlyList<string> words)
+    {
+        string? best = null;
+        int least = MostSlips(written.Length) + 1;
+        foreach (string word in words)
+        {
+            // Check lengths first: the edit-distance matrix of a huge word would exhaust memory.
+            if (Math.Abs(word.Length - written.Length) >= least) continue;
+            int distance = Distance(written.ToLowerInvariant(), word.ToLowerInvariant());
+            if (distance >= least || distance > MostSlips(Unshared(written, word))) continue;
+            best = word;
+            least = distance;
+        }
+
+        return best ?? ByWords(written, words);
+    }
+
+    private static int MostSlips(int letters) => Math.Clamp((letters + 1) / 3, 1, 3);
+
+    /// <summary>The letters of a name's words that another name lacks. Only those can be misspelt.</summary>
+    private static int Unshared(string written, string other) =>
+        written.Split('-').Except(other.Split('-')).Sum(word => word.Length) is > 0 and var own
+            ? own
+            : written.Length;
+
+    /// <summary>Compares without allocating, as each cell of a table may be looked up among all inputs.</summary>
+    private static bool HasLetters(string word, string letters)
+    {
+        int found = 0;
+        foreach (char sign in word)
+        {
+            if (!char.IsLetterOrDigit(sign)) continue;
+            if (found == letters.Length || char.ToLowerInvariant(sign) != letters[found++]) return false;
+        }
+
+        return found == letters.Length;
+    }
+
+    private static string Letters(string word) => string.Concat(
+        word.Where(char.IsLetterOrDigit).Select(char.ToLowerInvariant));
+
+    private static double Shared(string[] a, string[] b)
+    {
+        int shared = a.Intersect(b).Count();
+        return shared == 1 && a.Length > 1 && b.Length > 1 ? 0 : 2.0 * shared / (a.Length + b.Length);
+    }
+
+    /// <summary>Splits a name into words at hyphens, underscores and capitals.</summary>
+    private static string[] WordsOf(string name) =>
+        [.. Regex.Matches(name, "[A-Z]+(?![a-z])|[A-Z]?[a-z]+|[0-9]+").Select(word => word.Value.ToLowerInvariant())];
+
+    private static IEnumerable<string> NearestOf(string written, IReadOnlyList<string> words)
+    {
+        string start = written[..Math.Min(written.Length, 100)].ToLowerInvariant();
+        return words.OrderBy(word => Distance(start, word.ToLowerInvariant())).Take(Shown);
+    }
+
+    /// <summary>The edit distance: insertions, deletions, substitutions and adjacent transpositions.</summary>
+    public static int Distance(string a, string b)
+    {
+        int[,] steps = new int[a.Length + 1, b.Length + 1];
+        for (int i = 0; i <= a.Length; i++) steps[i, 0] = i;
+        for (int j = 0; j <= b.Length; j++) steps[0, j] = j;
+        for (int i = 1; i <= a.Length; i++)
+        {
+            for (int j = 1; j <= b.Length; j++)
+            {
+                int replaced = steps[i - 1, j - 1] + (a[i - 1] == b[j - 1] ? 0 : 1);
+                int best = Math.Min(replaced, Math.Min(steps[i - 1, j], steps[i, j - 1]) + 1);
+                bool swapped = i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1];
+                steps[i, j] = swapped ? Math.Min(best, steps[i - 2, j - 2] + 1) : best;
+            }
+        }
+
+        return steps[a.Length, b.Length];
+    }
+}
+
+/// <summary>Looks up names, ignoring differences in case and spacing.</summary>
+internal sealed class NameIndex
+{
+    private readonly Dictionary<string, int> exact = [];
+    private readonly string[] names;
+
+    public NameIndex(IReadOnlyList<string> names)
+    {
+        this.names = [.. names];
+        for (int i = 0; i < names.Count; i++) exact.TryAdd(names[i], i);
+    }
+
+    /// <summary>If two names differ only in case or spacing, each can be found only by its exact spelling.</summary>
+    private Dictionary<string, int> Alike => field ??= Enumerable.Range(0, names.Length)
+        .GroupBy(index => KeyOf(names[index]))
+        .ToDictionary(same => same.Key, same => same.Count() == 1 ? same.First() : -1);
+
+    /// <summary>The index of a name, or -1.</summary>
+    public int IndexOf(string written) =>
+        exact.TryGetValue(written, out int index) || Alike.TryGetValue(KeyOf(written), out index) ? index : -1;
+
+    /// <summary>The normalized key of a name.</summary>
+    public static string KeyOf(string name) =>
+        Regex.Replace(name, @"\s+", " ").Trim().ToLowerInvariant();
+}

@@ -1,0 +1,275 @@
+using System.Diagnostics;
+using System.Text;
+using System.Text.Json.Serialization;
+using System.Threading;
+using FlowSim.Analysis.Measures;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Workers;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>A completed run, successful or failed.</summary>
+/// <param name="Deliveries">Messages simulated for it.</param>
+/// <param name="Failure">Why the run has no result; null on success.</param>
+/// <param name="IsReused">Whether the result came from the cache.</param>
+/// <param name="Elapsed">Wall-clock duration.</param>
+internal sealed record FinishedRun(
+    PlannedRun Run, long Deliveries, Failure? Failure, bool IsReused, TimeSpan Elapsed)
+{
+    /// <summary>A run whose violation an earlier command stored.</summary>
+    internal static FinishedRun Of(PlannedRun run, Violation stored) => new(run, 0,
+        new Failure(stored.Line, stored.Digest, "", IsResult: !stored.IsInternalError), IsReused: true, TimeSpan.Zero);
+
+    /// <summary>Those of some runs that have a stored violation instead of a record.</summary>
+    internal static IEnumerable<FinishedRun> Violations(IEnumerable<PlannedRun> runs, RecordStore store) =>
+        from run in runs
+        let stored = store.FindViolation(run)
+        where stored is not null
+        select Of(run, stored);
+}
+
+/// <summary>Executes planned runs in parallel worker processes and caches each result.</summary>
+/// <remarks>Only this process reads and writes records; the other workers only simulate.</remarks>
+/// <param name="store">The run cache.</param>
+/// <param name="workers">Number of concurrent runs; the first worker is this process.</param>
+/// <param name="isFresh">Whether to simulate cached runs again.</param>
+/// <param name="isWatched">Whether the invariant oracles are enabled.</param>
+/// <param name="engine">
+/// The event queue implementation on which each run is repeated as a cross-check. The default, the timing wheel, means
+/// no repetition.
+/// </param>
+internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int workers, bool isFresh, bool isWatched,
+    QueueKind engine = QueueKind.Wheel)
+{
+    /// <summary>
+    /// CPU seconds per worker above which the JIT's profile-guided optimization pays off. This is the estimated CPU
+    /// time of the shortest study that it measurably sped up (docs/decisions.md).
+    /// </summary>
+    private const double LongSeconds = 120;
+
+    private readonly bool isRepeated = engine != QueueKind.Wheel;
+
+    /// <summary>Processor time that other processes spent on runs.</summary>
+    public TimeSpan CpuBeside { get; private set; }
+
+    /// <summary>Called on a worker's thread after each run. The other workers keep simulating meanwhile.</summary>
+    internal Action? Between { get; init; }
+
+    /// <summary>Simulates each uncached run once, even if it is listed several times. A cancelled run stores nothing.
+    /// </summary>
+    /// <param name="runs">The runs, in order.</param>
+    /// <param name="finished">Called for every run, serially, in order of completion.</param>
+    /// <param name="within">Receives the completed fraction of this process's current run.</param>
+    /// <param name="cancel">Cancels the simulation; finished runs stay cached.</param>
+    /// <exception cref="OperationCanceledException">Cancelled before the last run was done.</exception>
+    /// <exception cref="System.IO.IOException">A record could not be written.</exception>
+    public void Run(IReadOnlyList<PlannedRun> runs, Action<FinishedRun> finished, Action<double> within,
+        CancellationToken cancel)
+    {
+        SavedSearch.Note(runs);
+        IGrouping<string, PlannedRun>[] distinct = [.. runs.GroupBy(run => run.Id)];
+        PlannedRun[] toSimulate =
+            [.. distinct.Where(run => isFresh || isRepeated || !store.Has(run.Key)).Select(run => run.First())];
+        object gate = new();
+        using WorkerPool pool = new(RunWork.Order(file, isWatched) with { IsLong = IsLong(toSimulate, workers) },
+            new RunWork(runs, isWatched, within), Math.Clamp(toSimulate.Length, 1, workers));
+        pool.Share(distinct.Length, (slot, i, stop) =>
+        {
+            FinishedRun done = Finish(distinct[i].First(), slot, stop);
+            lock (gate)
+            {
+                finished(done);
+                foreach (PlannedRun same in distinct[i].Skip(1))
+                    finished(done with { Run = same, Deliveries = 0, IsReused = true, Elapsed = TimeSpan.Zero });
+            }
+
+            Between?.Invoke();
+            return done.Failure is not { IsLost: true };
+        }, cancel);
+        CpuBeside = pool.CpuBeside;
+    }
+
+    /// <summary>Whether each worker will simulate long enough to repay the warm-up of profile-guided optimization.
+    /// </summary>
+    internal static bool IsLong(IEnumerable<PlannedRun> runs, int workers) =>
+        LikelyTime.Seconds(runs) > LongSeconds * workers;
+
+    private FinishedRun Finish(PlannedRun run, WorkSlot slot, CancellationToken cancel)
+    {
+        long begun = Stopwatch.GetTimestamp();
+        // Records from shards were validated when their files were read.
+        if (!isFresh && !isRepeated && store.IsPacked(run.Id))
+            return new FinishedRun(run, 0, null, IsReused: true, TimeSpan.Zero);
+        RunRecord? known = isFresh ? null : store.Find(run);
+        (byte[]? made, Failure? failure) = known is null ? Simulate(run, QueueKind.Wheel, slot, cancel) : (null, null);
+        if (made is not null) failure = Publish(run, made, cancel);
+        byte[]? repeated = null;
+        if (isRepeated && failure is null)
+        {
+            (repeated, failure) = Simulate(run, engine, slot, cancel);
+            if (repeated is not null)
+            {
+                RunRecord[] both = [known ?? RecordText.Read(made!, run.Key), RecordText.Read(repeated, run.Key)];
+                failure = QueueDifference.Between(run, both[0], both[1]);
+                if (failure is not null) UnrepeatableRules.Check(run, both, cancel);
+            }
+        }
+
+        return new FinishedRun(run, DeliveriesIn(made) + DeliveriesIn(repeated), failure,
+            IsReused: known is not null && !isRepeated, Stopwatch.GetElapsedTime(begun));
+    }
+
+    /// <summary>Returns the serialized record, or the failure.</summary>
+    private static (byte[]? Record, Failure? Failure) Simulate(
+        PlannedRun run, QueueKind on, WorkSlot slot, CancellationToken cancel)
+    {
+        Reply reply = slot.Do(RunWork.Piece(run, on), run.Name, cancel);
+        reply.Failure?.ThrowIfOfRule(run.Name);
+        return (reply.Result is { } text ? Encoding.ASCII.GetBytes(text + "\n") : null, reply.Failure);
+    }
+
+    private Failure? Publish(PlannedRun run, byte[] record, CancellationToken cancel)
+    {
+        try
+        {
+            store.Publish(run.Id, record);
+            return null;
+        }
+        catch (InvariantViolation twoResults)
+        {
+            UnrepeatableRules.Check(run, [store.Find(run), RecordText.Read(record, run.Key)], cancel);
+            return Failure.Of(twoResults);
+        }
+    }
+
+    private static long DeliveriesIn(byte[]? record) => record is null ? 0 : RecordText.DeliveriesIn(record);
+}
+
+/// <summary>Compares a run with its repetition on another event queue; digests and metrics must match.</summary>
+internal static class QueueDifference
+{
+    /// <summary>Describes the first difference between two records of one run; null if they agree.</summary>
+    /// <param name="made">The record from the timing wheel.</param>
+    /// <param name="repeated">The record from the other queue.</param>
+    public static Failure? Between(PlannedRun run, RunRecord made, RunRecord repeated)
+    {
+        if (made.Digest == repeated.Digest
+            && made.Checkpoints.SequenceEqual(repeated.Checkpoints))
+        {
+            string[] moved = [.. made.Measurement.Values.Except(repeated.Measurement.Values)
+                .Concat(repeated.Measurement.Values.Except(made.Measurement.Values)).Select(value => value.Name)];
+            return moved.Length == 0 ? null : new Failure(
+                $"the engines differ: {run.Name}: {moved[0]} is not the same, although the digests are", null, "");
+        }
+
+        int same = made.Checkpoints.Zip(repeated.Checkpoints).TakeWhile(pair => pair.First == pair.Second).Count();
+        string where = same < made.Checkpoints.Count
+            ? FormattableString.Invariant($"first at the checkpoint of view {made.Checkpoints[same].View.Value}")
+            : "after the last checkpoint";
+        return new Failure($"the engines differ: {run.Name}: {where}; the digest is {made.Digest} on the wheel and "
+            + $"{repeated.Digest} on the other engine", null, "");
+    }
+}
+
+/// <summary>
+/// The worker pool's tasks for a scenario file: each simulates one run and returns its serialized record.
+/// </summary>
+/// <remarks>
+/// Workers plan from the bytes that the parent process read, so editing the file meanwhile has no effect. Records stay
+/// serialized, to avoid the cost of parsing and rewriting them.
+/// </remarks>
+/// <param name="isWatched">Whether the invariant oracles are enabled.</param>
+/// <param name="within">Optionally receives the completed fraction of the current run.</param>
+internal sealed partial class RunWork(
+    IEnumerable<PlannedRun> runs, bool isWatched, Action<double>? within = null) : IWork
+{
+    /// <summary>Identifies this type of work in a <see cref="WorkOrder"/>.</summary>
+    public const string Kind = "runs";
+
+    private readonly Dictionary<string, PlannedRun> byId = runs.DistinctBy(run => run.Id).ToDictionary(run => run.Id);
+
+    /// <summary>The file from which a worker plans its runs; null if the runs were passed in.</summary>
+    private ScenarioFile? File { get; init; }
+
+    /// <summary>Packs the scenario file into a work order from which workers plan its runs.</summary>
+    public static WorkOrder Order(ScenarioFile file, bool isWatched) =>
+        WorkOrder.Of(Kind, JsonSerializer.Serialize(
+            new Source(file.Files.Pack(), file.Others, isWatched),
+            RunsJson.Default.Source));
+
+    /// <summary>Reconstructs the work from a work order.</summary>
+    public static RunWork Of(WorkOrder order)
+    {
+        Source source = JsonSerializer.Deserialize(order.Text, RunsJson.Default.Source)!;
+        var file = ScenarioFile.ParseUnscreened(SourceFiles.Unpack(source.Files), source.Others);
+        return new RunWork([], source.IsWatched) { File = file };
+    }
+
+    /// <summary>Encodes a run and its event queue as a work item.</summary>
+    public static string Piece(PlannedRun run, QueueKind engine = QueueKind.Wheel) =>
+        FormattableString.Invariant($"{run.Id} {engine} {run.Spec.Seed} ")
+        + $"{Uri.EscapeDataString(run.Scenario.Name)} {Uri.EscapeDataString(run.Set.Name)}";
+
+    public string Do(string piece, CancellationToken cancel)
+    {
+        string[] words = piece.Split(' ');
+        PlannedRun run = File is not null && words is [var id, _, var seed, var scenario, var set]
+            ? Planned(File, id, new RunKey(Uri.UnescapeDataString(scenario), Uri.UnescapeDataString(set),
+                ulong.Parse(seed, CultureInfo.InvariantCulture)))
+            : byId[words[0]];
+        RunRecord record = RecorderOf(run).Simulate(run.Key, isWatched,
+            within is null ? [] : [new RunShare(run, within)], TestHooks.On(Enum.Parse<QueueKind>(words[1])), cancel);
+        return Encoding.ASCII.GetString(RecordText.Write(record)).TrimEnd();
+    }
+
+    /// <summary>Simulates and measures one run.</summary>
+    /// <param name="others">Additional trace probes.</param>
+    /// <param name="seams">Injection points, such as the event queue.</param>
+    /// <exception cref="InvariantViolation">An internal error, or more faulty nodes than the protocol tolerates.
+    /// </exception>
+    public static RunRecord Simulate(
+        PlannedRun run, IReadOnlyList<IProbe> others, TestHooks seams, CancellationToken cancel) =>
+        RecorderOf(run).Simulate(run.Key, isWatched: false, others, seams, cancel);
+
+    private static RunRecorder RecorderOf(PlannedRun run) => new(run.Id, run.Spec, run.Scenario.WarmupViews);
+
+    private PlannedRun Planned(ScenarioFile file, string id, RunKey key)
+    {
+        Scenario scenario = file.Scenarios.First(one => one.Name == key.Scenario);
+        ParameterSet set = scenario.Sets.First(one => one.Name == key.Set);
+        PlannedRun run = Plan.BySeed(scenario, set, isWatched)(key.Seed);
+        // A control has the key of its run.
+        if (run.Id != id) run = Controls.Of(run);
+        return run.Id == id
+            ? run
+            : throw new InvalidOperationException($"a worker planned {run.Name} differently");
+    }
+
+    private sealed record Source(PackedFiles Files, IReadOnlyList<string> Others, bool IsWatched);
+
+    [JsonSerializable(typeof(Source))]
+    private sealed partial class RunsJson : JsonSerializerContext;
+}
+
+/// <summary>Reports progress at every 1 % of a run's planned simulated time.</summary>
+/// <param name="told">Receives the completed fraction; the last 1 % may take longer than planned.</param>
+internal sealed class RunShare(PlannedRun run, Action<double> told) : IProbe
+{
+    private const int Steps = 100;
+
+    private readonly long step =
+        Math.Max(1, (run.End - SimTime.Zero).Nanoseconds / Steps);
+
+    private SimTime next;
+
+    public void On(in TraceEvent entry)
+    {
+        if (entry.At < next) return;
+        long reached = (entry.At - SimTime.Zero).Nanoseconds / step;
+        next = SimTime.Zero + new SimDuration((reached + 1) * step);
+        if (reached is > 0 and < Steps) told((double)reached / Steps);
+    }
+}

@@ -1,0 +1,60 @@
+namespace FlowSim.Scenarios.Replaying;
+
+/// <summary>A changed value: a field of a run record that differs between two builds.</summary>
+/// <param name="Name">Its path in the record, or a metric's name.</param>
+/// <param name="Older">The older build's value; null if absent.</param>
+/// <param name="Newer">This build's value; null if absent.</param>
+internal sealed record ChangedRecordField(string Name, string? Older, string? Newer)
+{
+    private const string Metrics = "metrics";
+
+    /// <summary>
+    /// Record fields that are not compared: they identify the build or run, or derive from other fields.
+    /// </summary>
+    private static readonly string[] NoFigures = ["format", "id", "build", "digest", "checkpoints", "check"];
+
+    /// <summary>Record fields that are written only if their event occurred in the run.</summary>
+    private static readonly string[] Occasional =
+        ["haltedSince_ns", "awaitedTimeout_ns", "unsealedSince_ns", "forkedSince_ns"];
+
+    /// <summary>The differences between two run records, ignoring fields that the older build never writes.</summary>
+    internal static IReadOnlyList<ChangedRecordField> KnownToBoth(string older, byte[] newer) =>
+        Between(older, newer, member => Occasional.Contains(member));
+
+    public override string ToString() =>
+        $"{Name}: {Older ?? "none"} in the older build, {Newer ?? "none"} in this one";
+
+    /// <summary>Compares two JSON records.</summary>
+    /// <param name="countsIfNew">Whether a member that only the newer record has is a difference.</param>
+    internal static ChangedRecordField[] Between(string olderText, byte[] newerText, Func<string, bool> countsIfNew)
+    {
+        using JsonDocument before = JsonDocument.Parse(olderText);
+        using JsonDocument after = JsonDocument.Parse(newerText);
+        return [.. In("", before.RootElement, after.RootElement)];
+
+        IEnumerable<ChangedRecordField> In(string name, JsonElement? older, JsonElement? newer) =>
+            (older?.ValueKind, newer?.ValueKind) switch
+            {
+                (JsonValueKind.Object, JsonValueKind.Object) => Names(older!.Value)
+                    .Union(Names(newer!.Value).Where(countsIfNew))
+                    .SelectMany(member =>
+                        In(Below(name, member), Member(older.Value, member), Member(newer.Value, member))),
+                (JsonValueKind.Array, JsonValueKind.Array) => Enumerable
+                    .Range(0, Math.Max(older!.Value.GetArrayLength(), newer!.Value.GetArrayLength()))
+                    .SelectMany(i => In(FormattableString.Invariant($"{name}[{i}]"), Item(older.Value, i),
+                        Item(newer.Value, i))).Take(1),
+                (not null, not null) when JsonElement.DeepEquals(older!.Value, newer!.Value) => [],
+                _ => [new ChangedRecordField(name, older?.GetRawText(), newer?.GetRawText())],
+            };
+    }
+
+    private static IEnumerable<string> Names(JsonElement of) =>
+        of.EnumerateObject().Select(member => member.Name).Except(NoFigures);
+
+    private static string Below(string name, string member) => name is "" or Metrics ? member : $"{name}.{member}";
+
+    private static JsonElement? Member(JsonElement of, string name) =>
+        of.TryGetProperty(name, out JsonElement member) ? member : null;
+
+    private static JsonElement? Item(JsonElement of, int i) => i < of.GetArrayLength() ? of[i] : null;
+}

@@ -1,0 +1,198 @@
+using System.Text;
+using System.Threading;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Timeline;
+using FlowSim.Oracles;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Records;
+
+namespace FlowSim.Scenarios.Replaying;
+
+/// <summary>Re-simulates a run and emits digest checkpoints, for comparison with another build.</summary>
+internal sealed class CheckpointEmitter(PlannedRun run)
+{
+    /// <summary>The hidden verb by which one build queries another.</summary>
+    public const string Verb = "trail";
+
+    /// <summary>
+    /// Prints digest checkpoints and the record, or one view's trace, for another build's <c>diff</c> to read.
+    /// </summary>
+    /// <param name="view">The view to trace in detail; null for the whole run's checkpoints.</param>
+    /// <returns>One of <see cref="ExitCode"/>.</returns>
+    public int Tell(View? view, TextWriter output, CancellationToken cancel)
+    {
+        if (view is { } wanted)
+        {
+            foreach (string line in Within(wanted, cancel).Lines) output.Write($"{line}\n");
+            return ExitCode.Ok;
+        }
+
+        RunRecord? record = Views(mark =>
+        {
+            output.Write($"{mark}\n");
+            return true;
+        }, cancel);
+        if (record is not null) output.Write(Encoding.ASCII.GetString(RecordText.Write(record)));
+        return ExitCode.Ok;
+    }
+
+    /// <summary>Simulates the run, with a checkpoint at each new highest view and at the end.</summary>
+    /// <param name="goesOn">Receives each checkpoint; returns false to stop.</param>
+    /// <returns>The run's record; null if it was stopped or violated an invariant.</returns>
+    public RunRecord? Views(Func<DigestCheckpoint, bool> goesOn, CancellationToken cancel)
+    {
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        var observer = new RunObserver(run.Key, run.Spec, run.Scenario.WarmupViews);
+        View newest = default;
+        try
+        {
+            RunResult result = Simulation.Run(run.Spec, [observer], TestHooks.Default with { Deeds = Hear }, stop.Token);
+            return goesOn(new DigestCheckpoint(result.Digest, "end")) ? RunRecord.Of(run, result, observer) : null;
+        }
+        catch (InvariantViolation broken)
+        {
+            goesOn(Of(broken));
+            return null;
+        }
+        catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
+        {
+            return null;
+        }
+
+        void Hear(in DigestEntry deed, TraceDigest digest)
+        {
+            if (deed.What is not Notice.EnteredView { View: var view } || view <= newest) return;
+            newest = view;
+            if (!stop.IsCancellationRequested && !goesOn(new DigestCheckpoint(digest.Text, $"{view}"))) stop.Cancel();
+        }
+    }
+
+    /// <summary>
+    /// Simulates the run, with a digest checkpoint at every event while the given view is the highest. The event that
+    /// ends the view is included.
+    /// </summary>
+    public ViewStory Within(View view, CancellationToken cancel)
+    {
+        var directory = new NodeDirectory(run.Spec);
+        var observer = new ViewObserver(directory, view);
+        List<DigestCheckpoint> deeds = [];
+        View newest = directory.FirstView;
+        SimTime last = default;
+        try
+        {
+            RunResult result = Simulation.Run(run.Spec, [observer], TestHooks.Default with { Deeds = Hear }, cancel);
+            if (newest == view) deeds.Add(new DigestCheckpoint(result.Digest, "the run ends"));
+        }
+        catch (InvariantViolation broken)
+        {
+            if (newest == view) deeds.Add(Of(broken));
+            observer.End(last);
+        }
+
+        return new ViewStory(deeds, Explanation.Of(observer.Facts));
+
+        void Hear(in DigestEntry deed, TraceDigest digest)
+        {
+            last = deed.At;
+            View before = newest;
+            if (deed.What is Notice.EnteredView { View: var entered }) newest = View.Max(newest, entered);
+            if (before == view || (newest == view && before < view))
+                deeds.Add(new DigestCheckpoint(digest.Text, $"{TimeText.Absolute(deed.At)}  {DigestEntryText.Of(deed, directory)}"));
+        }
+    }
+
+    private static DigestCheckpoint Of(InvariantViolation broken) =>
+        new(broken.Digest!, $"the run breaks off: {ScenarioException.OneLine(broken.Message)}");
+}
+
+/// <summary>A checkpoint: a point in a run, with the digest of all earlier events.</summary>
+/// <param name="Name">The view that begins there, or a description of the next event.</param>
+internal readonly record struct DigestCheckpoint(string Digest, string Name)
+{
+    private const int DigestLength = 32;
+
+    public override string ToString() => $"{Digest} {Name}";
+
+    /// <summary>Parses a serialized checkpoint.</summary>
+    public static DigestCheckpoint Of(string line) => new(line[..DigestLength], line[(DigestLength + 1)..]);
+}
+
+/// <summary>One build's trace and explanation of a view.</summary>
+/// <param name="Deeds">The events from its first entry until a higher view is entered.</param>
+/// <param name="Sentences">The output of <c>explain</c>.</param>
+internal sealed record ViewStory(IReadOnlyList<DigestCheckpoint> Deeds, IReadOnlyList<string> Sentences)
+{
+    /// <summary>The serialized form: the events, an empty line, the explanation.</summary>
+    public IEnumerable<string> Lines => [.. Deeds.Select(deed => deed.ToString()), "", .. Sentences];
+
+    /// <summary>Parses the output of <c>Lines</c>.</summary>
+    public static ViewStory Of(IReadOnlyList<string> lines)
+    {
+        int empty = lines.TakeWhile(line => line.Length > 0).Count();
+        return new ViewStory([.. lines.Take(empty).Select(DigestCheckpoint.Of)], [.. lines.Skip(empty + 1)]);
+    }
+
+    /// <summary>Describes the differences from an older build.</summary>
+    public IEnumerable<string> Since(ViewStory older)
+    {
+        // A digest covers only earlier events, so the first differing event may be at the last matching checkpoint.
+        int same = older.Deeds.Zip(Deeds).TakeWhile(pair => pair.First.Digest == pair.Second.Digest).Count();
+        int first = Math.Max(same - 1, 0);
+        int named = first;
+        while (named < older.Deeds.Count && named < Deeds.Count && older.Deeds[named].Name == Deeds[named].Name)
+            named++;
+        if (named < older.Deeds.Count && named < Deeds.Count)
+        {
+            yield return $"older build:  {older.Deeds[named].Name}";
+            yield return $"this build:   {Deeds[named].Name}";
+        }
+        else
+            yield return $"same event, different content:  {Deeds[first].Name}";
+        yield return "";
+        if (older.Deeds.Zip(Deeds).Take(first).Any(pair => pair.First.Name != pair.Second.Name))
+            yield return "The two builds word their output differently, so lines may differ in wording only.";
+        yield return Sentences.SequenceEqual(older.Sentences)
+            ? "Both builds explain the view the same way:"
+            : "Explanation of the view (- older build only, + this build only):";
+        foreach (string line in LineDifference.Of(older.Sentences, Sentences)) yield return line;
+    }
+}
+
+/// <summary>A line-based diff of two texts.</summary>
+internal static class LineDifference
+{
+    /// <summary>The lines of both in order: '-' marks those of the older text only, '+' those of the newer.</summary>
+    public static IEnumerable<string> Of(IReadOnlyList<string> older, IReadOnlyList<string> newer)
+    {
+        int[,] shared = Shared(older, newer);
+        int i = 0;
+        int j = 0;
+        while (i < older.Count || j < newer.Count)
+        {
+            if (i < older.Count && j < newer.Count && older[i] == newer[j])
+            {
+                yield return $"  {older[i++]}";
+                j++;
+            }
+            else if (j == newer.Count || (i < older.Count && shared[i + 1, j] >= shared[i, j + 1]))
+                yield return $"- {older[i++]}";
+            else
+                yield return $"+ {newer[j++]}";
+        }
+    }
+
+    /// <summary>The longest common subsequence's length for each pair of suffixes.</summary>
+    private static int[,] Shared(IReadOnlyList<string> older, IReadOnlyList<string> newer)
+    {
+        int[,] shared = new int[older.Count + 1, newer.Count + 1];
+        for (int i = older.Count - 1; i >= 0; i--)
+        {
+            for (int j = newer.Count - 1; j >= 0; j--)
+                shared[i, j] = older[i] == newer[j]
+                    ? shared[i + 1, j + 1] + 1
+                    : Math.Max(shared[i + 1, j], shared[i, j + 1]);
+        }
+
+        return shared;
+    }
+}

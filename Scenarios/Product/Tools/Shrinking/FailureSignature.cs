@@ -1,0 +1,94 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Running;
+
+namespace FlowSim.Scenarios.Shrinking;
+
+/// <summary>A failure signature, independent of the scenario's size: runs with equal symptoms fail in the same
+/// way.</summary>
+/// <remarks>Of several failures the most severe counts, in the order declared here; the others mostly follow from
+/// it.</remarks>
+internal abstract record FailureSignature
+{
+    /// <summary>An invariant violation or an internal error.</summary>
+    /// <param name="What">The oracle's name, or the exception type.</param>
+    public sealed record Broke(string What) : FailureSignature;
+
+    /// <summary>A safety violation: two blocks were finalized at one height.</summary>
+    public sealed record Forked : FailureSignature;
+
+    /// <summary>Finalization had stalled at the end.</summary>
+    /// <param name="HadBegun">Whether any block had been finalized.</param>
+    /// <param name="MayGoOn">Whether it is only waiting for a long timeout.</param>
+    public sealed record Stopped(bool HadBegun, bool MayGoOn) : FailureSignature;
+
+    /// <summary>Sealing had stalled at the end.</summary>
+    /// <param name="HadBegun">Whether any block had been sealed.</param>
+    public sealed record Unsealed(bool HadBegun) : FailureSignature;
+
+    /// <summary>An incorrect result was sealed.</summary>
+    public sealed record SealedIncorrectly : FailureSignature;
+
+    /// <summary>An expectation is not met.</summary>
+    /// <param name="Metric">Its metric.</param>
+    /// <param name="How">Which limit is missed.</param>
+    /// <param name="Bound">Whether and how the value is censored.</param>
+    /// <param name="IsStill">Whether finalization had stalled, which the scenario allows.</param>
+    public sealed record Missed(string Metric, Miss How, CensoringKind? Bound, bool IsStill) : FailureSignature
+    {
+        /// <summary>For an expectation on symptoms, the gravest, so that shrinking does not trade it for another.
+        /// </summary>
+        internal SymptomKind? Gravest { get; init; }
+
+        /// <summary>If that is an overload, its cause, as a smaller network may have another bottleneck.</summary>
+        internal StallCause? Bottleneck { get; init; }
+    }
+
+    /// <summary>How a metric misses its expected range.</summary>
+    public enum Miss
+    {
+        /// <summary>The metric was not measured.</summary>
+        Unmeasured,
+
+        /// <summary>The value is below the minimum.</summary>
+        Below,
+
+        /// <summary>The value is above the maximum.</summary>
+        Above,
+
+        /// <summary>The value is censored: the run ended too early to decide.</summary>
+        Open,
+    }
+
+    /// <summary>The symptom of a completed run; null if it does not fail.</summary>
+    public static FailureSignature? Of(Scenario scenario, Measurement run)
+    {
+        if (run.ForkedSince is not null) return new Forked();
+        bool mayHalt = BrokenChains.AllowsHalt(scenario, run.Key.Set);
+        if (!mayHalt && run.Halted is { } halt)
+            return new Stopped(halt.Since > SimTime.Zero, halt.Timeout is not null);
+        if (!mayHalt && run.UnsealedSince is { } since) return new Unsealed(since > SimTime.Zero);
+        if (BrokenChains.FailsBySeal(scenario, run)) return new SealedIncorrectly();
+        if (Expected.FirstMissedBy(scenario, run) is not { } missed) return null;
+        CensoredValue? figure = missed.Limit.ValueOf(run);
+        return new Missed(missed.Metric, MissOf(missed, figure), figure?.Bound, run.Halted is not null)
+        {
+            Gravest = missed.Limit.SymptomsIn([run]) is [var gravest, ..] ? gravest.Kind : null,
+            Bottleneck = missed.Limit.SymptomsIn([run]) is [{ Kind: SymptomKind.Overload } overload, ..]
+                ? overload.Worst.Cause!.Cause
+                : null,
+        };
+    }
+
+    /// <summary>The symptom of a run that threw.</summary>
+    public static FailureSignature Of(Exception broken) => new Broke(
+        (broken as InvariantViolation)?.Oracle ?? (broken.InnerException ?? broken).GetType().Name);
+
+    private static Miss MissOf(Expectation expected, CensoredValue? figure) =>
+        figure is not { Value: var value } ? Miss.Unmeasured
+        : value < expected.Min ? Miss.Below
+        : value > expected.Max ? Miss.Above
+        : Miss.Open;
+}

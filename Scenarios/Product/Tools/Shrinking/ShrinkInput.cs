@@ -1,0 +1,135 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Running;
+
+namespace FlowSim.Scenarios.Shrinking;
+
+/// <summary>The shrinker's starting point: one run as a standalone scenario with explicit sizes.</summary>
+internal static class ShrinkInput
+{
+    /// <summary>Scenario keys that add or compare runs; removed because the shrinker needs only one run.</summary>
+    private static readonly string[] OfReports =
+    [
+        "tags", "decides", "limits", "margins", "conditions", "challenge", "assumed", "sweep", "sweep-each-set",
+        "expanded",
+    ];
+
+    private static readonly Role[] Roles =
+        [Role.Consensus, Role.Collection, Role.Execution, Role.Verification, Role.Access];
+
+    /// <summary>Builds a standalone scenario that reproduces a run with an identical trace.</summary>
+    /// <param name="question">The question of its report.</param>
+    /// <exception cref="ScenarioException">The run is a cell of a map or a grid.</exception>
+    public static YamlMapping Of(InputFile file, PlannedRun run, string question)
+    {
+        Scenario scenario = run.Scenario;
+        if (scenario is not ({ Map: null, Grid: null } or { Arms.Count: > 0 }))
+            throw new ScenarioException($"{scenario.Name} is a map or a grid; copy the failing cell into a scenario of "
+                + "its own and shrink that");
+        StudyArm? arm = scenario.Arms.FirstOrDefault(one => Is(one.Set, run.Set.Name));
+        YamlMapping written = SweepLines.SpeltOut(LoneVariant.Of(file, scenario), scenario);
+        if (arm is not null) written = Alone(written, arm);
+        YamlMapping source = arm is null ? LoneScenario.Of(file, scenario) : written;
+        WrittenSet set = Overrides.Under(ScenarioFormat.Section.Read(source).Sets
+            .First(set => arm is not null || Is(set.Name, run.Set.Name)), scenario.VariantLayers.Above);
+        set = set.Overridden(run.Set.EditedLists!);
+        foreach (string key in OfReports) written = written.With(key, null);
+        // The reductions look for these under the scenario.
+        written = run.Set.Troubles?.Into(written) ?? written;
+        if (set.Surroundings.Find("network") is { } network)
+            written = written.With("network",
+                Layers.Merged(NetworkFormat.Section, written.At, written.Find("network"), network));
+        return WithSharedWindow(written, run)
+            .With("question", question)
+            .With("nodes", Nodes(run.EffectiveScenario, written.Find("nodes")))
+            .With("epoch", Epoch(run.Set.Epoch, set.Epoch, written.Find("epoch")))
+            .With("seeds", Yaml.List(run.Spec.Seed))
+            .With("warmup-views", scenario.WarmupViews)
+            .With("sets",
+                Yaml.List(Set(set with { SetConfig = null, Surroundings = Yaml.Mapping() }, written.Find("sets"))))
+            .With(SetConfigFormat.Name, run.Set.LiveChanges.Select(change => change.Source))
+            .With("expect", Expectations(written.Find("expect"), set.Name).Where(one => CanMeasure(run, one)));
+    }
+
+    /// <summary>Writes out the window that a run shares with the other sets, if it would derive another alone.
+    /// </summary>
+    private static YamlMapping WithSharedWindow(YamlMapping written, PlannedRun run)
+    {
+        Scenario scenario = run.Scenario;
+        if (run.Spec.Upgrade is null || scenario.DivergenceWindow is not null) return written;
+        if (!scenario.Expectations.Any(one => one.Limit.Metric.IsOfWindow)) return written;
+        DivergenceWindow shared = EvaluationPlan.For(scenario).Window;
+        // The file gets a written duration, and so no longer has the window of a script's default length.
+        bool isOwn = shared == PlannedWindow.Of([run with { Scenario = scenario with { ScriptWindow = null } }]);
+        return isOwn ? written : written.With(DivergenceWindowFormat.Key.Key, DivergenceWindowFormat.Written(shared));
+    }
+
+    /// <summary>A bound may be meant for other sets. A scenario whose only run cannot measure it would be refused.
+    /// </summary>
+    private static bool CanMeasure(PlannedRun run, YamlMapping expectation) =>
+        MetricCatalogue.Lacking(ExpectationFormat.Section.Read(expectation).Limit.Metric, run.Spec) is null;
+
+    /// <summary>
+    /// Converts one arm (compared alternative) of an upgrade study to a plain scenario, in which a halt is a failure.
+    /// </summary>
+    /// <remarks>
+    /// If the expanded study has a grid, the arm is one of its strategies; otherwise it is a parameter set.
+    /// </remarks>
+    private static YamlMapping Alone(YamlMapping expanded, StudyArm arm)
+    {
+        YamlNode? grid = (expanded.Find("grid") as YamlMapping)?.Find("strategies"), sets = expanded.Find("sets");
+        YamlMapping own = (grid ?? sets)!.Each.OfType<YamlMapping>().First(one =>
+            Is(Scalars.SetName.Read(one.Find("name")!), grid is null ? arm.Set : arm.Strategy));
+        YamlMapping set = grid is null ? own.With("protocol", null).With("upgrade", null)
+            : sets?.Each.OfType<YamlMapping>().First() ?? Yaml.Mapping();
+        return OfReports.Aggregate(expanded, (all, key) => all.With(key, null))
+            .With("grid", null).With("may-halt", null)
+            .With("protocol", Layers.Merged(ProtocolFormat.Section, expanded.At,
+                expanded.Find("protocol"), set.Find("protocol"), own.Find("protocol")))
+            .With("upgrade", Layers.Merged(UpgradeFormat.Section, expanded.At,
+                expanded.Find("upgrade"), own.Find("upgrade")))
+            .With("sets", Yaml.List(set.With("protocol", null).With("name", arm.Strategy)))
+            .With("expect", Expectations(expanded.Find("expect"), arm.Set, arm.Label));
+    }
+
+    /// <summary>The resolved number of nodes per role.</summary>
+    public static YamlMapping Counts(Scenario scenario) => Yaml.Mapping([.. Roles.Select(role =>
+        (NodesFormat.NameOf(role), (object?)scenario.Nodes.Count(node => node.Role == role)))]);
+
+    /// <summary>The <c>nodes</c> section with explicit counts. A node-list file is kept, as are weights.</summary>
+    private static YamlNode Nodes(Scenario scenario, YamlNode? written) => written is YamlScalar list ? list
+        : Counts(scenario).With("weight", (written as YamlMapping)?.Find("weight"));
+
+    /// <summary>The <c>epoch</c> section with the parameter set's resolved lengths.</summary>
+    private static YamlMapping Epoch(EpochPlan epoch, params IEnumerable<YamlNode?> written)
+    {
+        decimal view = epoch.TargetViewTime * SimDuration.NanosecondsPerSecond;
+        return Yaml.Mapping(("views", epoch.Views),
+            decimal.IsInteger(view) ? ("target-view-time", GoDuration.FormatFlag(epoch.TargetView))
+                : ("target-duration", FormattableString.Invariant($"{epoch.TargetSeconds}s")),
+            ("behind-schedule",
+                epoch.BehindSeconds == 0 ? null : FormattableString.Invariant($"{epoch.BehindSeconds}s")),
+            ("leaders", written.OfType<YamlMapping>().Select(one => one.Find("leaders")).OfType<YamlNode>()
+                .FirstOrDefault()));
+    }
+
+    /// <summary>The run's parameter set as YAML. A set from a sweep is renamed, as its name may be invalid.</summary>
+    private static YamlMapping Set(WrittenSet set, YamlNode? written) => Yaml.Mapping(
+        ("name", Is(set.Name, SetFormat.DefaultName)
+            || written?.Each.OfType<YamlMapping>().Any(one => one.Find("name")?.At == set.NameAt.At) == true
+                ? set.Name
+                : "swept")).With((set with { Epoch = null, Counts = Yaml.Mapping() }).Sections)
+        .With(set.Parameters);
+
+    /// <summary>The expectations on single runs of the parameter set, under any of its names.</summary>
+    private static IEnumerable<YamlMapping> Expectations(YamlNode? written, params string[] names) =>
+        (written?.Each ?? []).OfType<YamlMapping>().Where(one => one.Find("than") is null)
+            .Where(one => one.Find("set") is not { } only || names.Any(name => Is(Scalars.SetName.Read(only), name)))
+            .Select(one => one.With("set", null));
+
+    private static bool Is(string text, string other) => text == other;
+}

@@ -1,0 +1,187 @@
+using System.Diagnostics;
+using System.Text;
+using System.Threading;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
+using FlowSim.Oracles;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Running;
+using FlowSim.Scenarios.Workers;
+
+namespace FlowSim.Scenarios.Shrinking;
+
+/// <summary>Simulates single-run scenarios for the shrinker, and caches their outcomes.</summary>
+/// <param name="files">The files that scenarios may reference.</param>
+/// <param name="seams">Hooks for tests to inject bugs.</param>
+internal sealed class TrialRunner(PackedFiles files, TestHooks seams, CancellationToken cancel)
+{
+    private readonly Dictionary<string, TrialOutcome> known = [];
+
+    /// <summary>Runs that exceeded an event budget, with that budget.</summary>
+    private readonly Dictionary<string, long> dear = [];
+
+    /// <summary>The number of runs simulated so far.</summary>
+    public int Runs { get; private set; }
+
+    /// <summary>Why the last invalid scenario was refused; null if none was.</summary>
+    internal string? LastRefusal { get; private set; }
+
+    /// <summary>Simulates a scenario, or reuses its outcome.</summary>
+    /// <param name="most">The event budget.</param>
+    /// <returns>Null if the scenario is invalid or exceeds the budget.</returns>
+    /// <exception cref="OperationCanceledException">Cancelled.</exception>
+    public Attempt? Make(YamlMapping scenario, long most)
+    {
+        cancel.ThrowIfCancellationRequested();
+        if (Planned(scenario) is not { } run) return null;
+        if (!known.TryGetValue(run.Id, out TrialOutcome? ending))
+        {
+            if (dear.TryGetValue(run.Id, out long tried) && most <= tried) return null;
+            ending = Simulate(run, most);
+            if (ending is null) dear[run.Id] = most;
+            else known.Add(run.Id, ending);
+        }
+
+        return ending?.Events <= most ? new Attempt(scenario, run, ending) : null;
+    }
+
+    private PlannedRun? Planned(YamlMapping scenario)
+    {
+        try
+        {
+            byte[] text = Encoding.UTF8.GetBytes(LoneScenario.TextOf(scenario));
+            return Plan.Of(ScenarioFile.Of(SourceFiles.Unpack(files with { Root = text })))
+                .SingleOrDefault(run => run.Scenario.World is null);
+        }
+        catch (ScenarioException refused)
+        {
+            LastRefusal = refused.Message;
+            return null;
+        }
+    }
+
+    private TrialOutcome? Simulate(PlannedRun run, long most)
+    {
+        Runs++;
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        long begun = Stopwatch.GetTimestamp();
+        MeteredQueue queue = new(new TimingWheel(), most, stop);
+        SelfStops stops = new(run.Spec.Nodes);
+        try
+        {
+            RunRecord record = RunWork.Simulate(run, [.. OracleCatalogue.All(run.Spec), stops],
+                seams with { Queue = () => queue }, stop.Token);
+            return Came(record.Compact(), null);
+        }
+        catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
+        {
+            return null;
+        }
+        catch (Exception broken) when (broken is not (OperationCanceledException or OutOfMemoryException
+            or HotStuff.RuleException))
+        {
+            return Came(null, broken);
+        }
+
+        TrialOutcome Came(RunRecord? record, Exception? broken) =>
+            new(record, broken, stops.Known, queue.Taken, record?.Deliveries ?? queue.Messages,
+                Stopwatch.GetElapsedTime(begun));
+    }
+}
+
+/// <summary>Counts a run's events, and cancels it when they exceed a budget.</summary>
+/// <remarks>Event counts are deterministic, so the cutoff is the same on every machine.</remarks>
+/// <param name="most">The event budget.</param>
+/// <param name="stop">Ends the run.</param>
+internal sealed class MeteredQueue(IEventQueue queue, long most, CancellationTokenSource stop) : IEventQueue
+{
+    /// <summary>Events so far.</summary>
+    public long Taken { get; private set; }
+
+    /// <summary>Message arrivals so far, including those at offline nodes.</summary>
+    public long Messages { get; private set; }
+
+    public void Push(in Event entry) => queue.Push(entry);
+
+    public bool TryPop(SimTime until, out Event entry)
+    {
+        if (!queue.TryPop(until, out entry)) return false;
+        if (entry.Class == EventClass.Arrival) Messages++;
+        if (Taken++ == most) stop.Cancel();
+        return true;
+    }
+}
+
+/// <summary>Records which nodes exit on their own, and whether their software was outdated.</summary>
+/// <remarks>The shrinker uses this to tell similar stalls apart: failing verifiers, or no node with the new software. A
+/// node that exits emits a notice at the same instant; one stopped by a fault does not.</remarks>
+/// <param name="nodes">The population.</param>
+internal sealed class SelfStops(IReadOnlyList<NodeSpec> nodes) : IProbe
+{
+    private readonly SimTime[] spoke = new SimTime[nodes.Count];
+    private readonly SimTime[] outdated = new SimTime[nodes.Count];
+    private readonly HashSet<(Role, bool)> known = [];
+
+    /// <summary>The roles of nodes that exited on their own, and whether they were outdated.</summary>
+    public IReadOnlySet<(Role Role, bool IsOutdated)> Known => known;
+
+    public void On(in TraceEvent entry)
+    {
+        int node = entry.Node.Index;
+        switch (entry.Notice)
+        {
+            case Notice.Stopped:
+                if (spoke[node] == entry.At && entry.At > SimTime.Zero)
+                    known.Add((nodes[node].Role, outdated[node] == entry.At));
+                break;
+            case Notice.UnsupportedVersion or Notice.StoppedAtBoundary or Notice.OutsideVersionRange:
+                spoke[node] = outdated[node] = entry.At;
+                break;
+            case not Notice.Ending:
+                spoke[node] = entry.At;
+                break;
+        }
+    }
+}
+
+/// <summary>A single-run scenario and its outcome.</summary>
+/// <param name="Scenario">The scenario as written.</param>
+internal sealed record Attempt(YamlMapping Scenario, PlannedRun Run, TrialOutcome Ending)
+{
+    /// <summary>How the run fails; null if it does not.</summary>
+    public FailureSignature? Symptom { get; } = Ending.Broken is { } broken
+        ? Shrinking.FailureSignature.Of(broken)
+        : Shrinking.FailureSignature.Of(Run.Scenario, RunCompletion.CompleteAlone(Run, Ending.Record!).Measurement);
+
+    /// <summary>The text of a file with only this scenario.</summary>
+    public string Text => LoneScenario.TextOf(Scenario);
+
+    /// <summary>The failure message of 'run', without the file position.</summary>
+    public string Told => Ending switch
+    {
+        { Broken: { } broken } => Failure.Of(broken).Line,
+        { Record: { } record } when Symptom is FailureSignature.Missed =>
+            MissedLine(RunCompletion.CompleteAlone(Run, record).Measurement),
+        _ => ProblemText.Line(BrokenChains.FindProblems(Run.Scenario, [Ending.Record!.Measurement], []).First(),
+            namesSet: Run.Scenario.Sets.Count > 1),
+    };
+
+    private string MissedLine(Measurement run)
+    {
+        Expectation missed = Expected.FirstMissedBy(Run.Scenario, run)!;
+        return Expected.Missed(Run.Scenario with { Expectations = [missed] }, [run])[0][$"{missed.At}: ".Length..];
+    }
+}
+
+/// <summary>A run's outcome.</summary>
+/// <param name="Record">The measurements; null if the run threw.</param>
+/// <param name="Broken">The exception that aborted it, if any.</param>
+/// <param name="Stops">The roles of nodes that exited, and whether they were outdated.</param>
+/// <param name="Events">The event count, a machine-independent cost.</param>
+/// <param name="Messages">Messages as <c>run</c> counts them; the arrivals so far if the run threw.</param>
+/// <param name="Elapsed">The wall-clock time.</param>
+internal sealed record TrialOutcome(RunRecord? Record, Exception? Broken, IReadOnlySet<(Role Role, bool IsOutdated)> Stops,
+    long Events, long Messages, TimeSpan Elapsed);

@@ -1,0 +1,176 @@
+using System.Diagnostics;
+using FlowSim.HotStuff;
+
+namespace FlowSim.Clusters;
+
+/// <summary>A node's consensus replica in one cluster, with its messages wrapped as cluster messages.</summary>
+/// <remarks>
+/// The replica's broadcasts go to the cluster's members. Its own copy is delivered at once, bypassing the network.
+/// </remarks>
+internal sealed class ClusterReplica
+{
+    private readonly Replica replica;
+    private readonly SharedClusterState commons;
+    private readonly ClusterReplicaDisk start;
+    private readonly NodeId self;
+    private readonly Audience members;
+    private readonly TimerKind viewTimer;
+    private readonly TimerKind syncTimer;
+    private readonly ClusterNoticeCache noticeCache;
+    private readonly Effects meant;
+
+    /// <param name="self">The node's signing identity.</param>
+    /// <param name="store">The node's stored collections.</param>
+    /// <param name="disk">The node's persisted state of this chain.</param>
+    /// <param name="isFirst">Whether the cluster starts with the run.</param>
+    public ClusterReplica(NodeId self, SharedClusterState commons, MainChain main, CollectionStore store, ClusterReplicaDisk disk,
+        bool isFirst)
+    {
+        (this.self, this.commons) = (self, commons);
+        (start, Cluster) = (disk, disk.Cluster);
+        Epoch = commons.Plan.EpochOf(disk.Cluster);
+        Chain = new ClusterChain(disk.Cluster, commons, main, store, disk);
+        members = Audience.Of(disk.Cluster);
+        noticeCache = commons.NoticeCacheOf(disk.Cluster);
+        meant = noticeCache.Meant;
+        bool isEven = Epoch % 2 == 0;
+        viewTimer = isEven ? TimerKind.EvenClusterView : TimerKind.OddClusterView;
+        syncTimer = isEven ? TimerKind.EvenClusterSync : TimerKind.OddClusterSync;
+        replica = new Replica(new ReplicaStart(self, disk.Chain, commons.Plan.EpochsOf(disk.Cluster),
+            commons.Parameters, SafetyConstants.FlowGo, commons.Sync(disk.Cluster, self, disk.Ledger, isFirst), Chain,
+            Chain.Payloads, commons.HeedsEjections ? new ClusterEjections(main) : null)
+        { DefersValidation = true });
+    }
+
+    public ClusterId Cluster { get; }
+
+    public int Epoch { get; }
+
+    /// <summary>Builds and guarantees the node's collections.</summary>
+    public ClusterChain Chain { get; }
+
+    /// <summary>The state that would survive a crash now.</summary>
+    public ClusterReplicaDisk Disk => start with { Chain = replica.Disk };
+
+    /// <summary>Classifies a member's unwrapped cluster message before validation.</summary>
+    public FilterResult WorthOf(Message inner) => replica.WorthOf(inner);
+
+    /// <summary>Called when the process or the cluster starts.</summary>
+    public void Start(SimTime now, Effects into) => Step(now, new Input(InputKind.Started, default, null), into);
+
+    /// <summary>Handles a member's unwrapped cluster message.</summary>
+    public void Receive(SimTime now, NodeId from, Message inner, Effects into) =>
+        Step(now, new Input(InputKind.Received, from, inner), into);
+
+    /// <summary>Handles an expired timer; ignores those of other clusters.</summary>
+    public void OnTimer(SimTime now, TimerKind timer, Effects into)
+    {
+        if (timer == viewTimer) Step(now, new Input(InputKind.TimerFired, default, null), into);
+        else if (timer == syncTimer) Step(now, new Input(InputKind.SyncTimerFired, default, null), into);
+    }
+
+    /// <summary>Publishes a built proposal that is due.</summary>
+    public void Publish(SimTime now, Job.PublishInCluster job, Effects into)
+    {
+        var publication = new Publication((Message.Proposal)job.Proposal.Inner, job.Target, now);
+        Step(now, new Input(InputKind.PublicationDue, default, publication), into);
+    }
+
+    /// <summary>Whether the node has the cluster's newest certified block, and so can vote for the next one.</summary>
+    /// <remarks>Finalized heights cannot show this, as they stay close in a stalled cluster. Without a quorum, no
+    /// proposal makes the node fetch its last few blocks, so it needs only those that synchronization brings.</remarks>
+    /// <param name="running">The replicas of the cluster's running members, including this one.</param>
+    internal bool HasCaughtUpWith(ClusterReplica[] running)
+    {
+        if (AreQuorum(running))
+            return replica.HasBlockOf(running.Select(seat => seat.replica.NewestQc).MaxBy(qc => qc.View.Value)!);
+        return start.Ledger.Height.Value + commons.IgnoredLag >= running.Max(seat => seat.start.Ledger.Height.Value);
+    }
+
+    private bool AreQuorum(ClusterReplica[] seats)
+    {
+        Committee committee = commons.Plan.CommitteeOf(Cluster);
+        ulong weight = 0;
+        foreach (NodeId member in committee.Members)
+        {
+            if (Array.Exists(seats, seat => seat.self == member))
+                weight += committee.WeightOf(committee.IndexOf(member));
+        }
+
+        return weight >= committee.WeightToCertify;
+    }
+
+    private void Step(SimTime now, in Input input, Effects into)
+    {
+        replica.Step(now, input, meant);
+        for (int i = 0; i < meant.Count; i++) Translate(now, meant[i], into);
+        meant.Clear();
+    }
+
+    private void Translate(SimTime now, Effect effect, Effects into)
+    {
+        switch (effect.Kind)
+        {
+            case EffectKind.Report when effect.Payload is not Notice.Pledged:
+                into.Report(noticeCache.Of((Notice)effect.Payload!));
+                break;
+            case EffectKind.Send:
+                into.Send(effect.To, Enveloped(effect));
+                break;
+            case EffectKind.BroadcastToConsensus or EffectKind.BroadcastToAll:
+                into.Multicast(members, Enveloped(effect));
+                replica.Step(now, new Input(InputKind.Received, self, effect.Payload), meant);
+                break;
+            case EffectKind.Publish:
+                into.Stages?.Collected(Cluster, ((Message.Proposal)effect.Payload!).Block);
+                into.Begin(new Job.PublishInCluster(Enveloped(effect), effect.At));
+                break;
+            case EffectKind.SetTimer:
+                into.SetTimer(viewTimer, effect.At);
+                break;
+            case EffectKind.SetSyncTimer:
+                into.SetTimer(syncTimer, effect.At);
+                break;
+            case EffectKind.Check or EffectKind.CheckFirst:
+                into.Add(effect with { Payload = Enveloped(effect) });
+                break;
+            case EffectKind.Report or EffectKind.Multicast:
+                into.Add(effect);
+                break;
+            default:
+                throw new UnreachableException();
+        }
+    }
+
+    private Message.OfCluster Enveloped(in Effect effect) => new(Cluster, (Message)effect.Payload!);
+}
+
+/// <summary>A member's persisted state of its cluster's chain.</summary>
+/// <param name="Chain">Blocks, safety and liveness data.</param>
+/// <param name="Ledger">The finalized chain.</param>
+/// <param name="History">The transactions in it.</param>
+internal sealed record ClusterReplicaDisk(ClusterId Cluster, Disk Chain, Ledger Ledger, ClusterHistory History)
+{
+    /// <summary>The disk of a member whose cluster has just begun.</summary>
+    public static ClusterReplicaDisk Of(ClusterId cluster, Ledger ledger) =>
+        new(cluster, Disk.Bootstrapped(Block.RootOf(cluster)), ledger, new ClusterHistory());
+}
+
+/// <summary>A collection node's persisted state, apart from the main chain's blocks.</summary>
+/// <param name="Main">Its index of the finalized main chain.</param>
+/// <param name="Store">Its stored collections.</param>
+/// <param name="Seats">The states of its cluster replicas, oldest first.</param>
+internal sealed record CollectionDisk(MainChain Main, CollectionStore Store, IReadOnlyList<ClusterReplicaDisk> Seats);
+
+/// <summary>
+/// Tells whether a cluster member is ejected, as of a cluster block's reference block on the main chain.
+/// </summary>
+/// <remarks>
+/// Ejected members still count in the epoch's committee (consensus/hotstuff/committees/cluster_committee.go).
+/// </remarks>
+internal sealed class ClusterEjections(MainChain main) : IEjectionStatus
+{
+    public bool IsEjected(NodeId node, Block asOf) =>
+        asOf.Payload is Payload.OfCluster { Collection: var collection }
+        && main.Find(collection.ReferenceId, collection.ReferenceHeight)?.State?.IsEjected(node) == true;
+}

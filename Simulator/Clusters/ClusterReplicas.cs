@@ -1,0 +1,96 @@
+using FlowSim.HotStuff;
+
+namespace FlowSim.Clusters;
+
+/// <summary>A node's cluster replicas: the current epoch's and, for a while, the previous epoch's.</summary>
+/// <remarks>
+/// As in flow-go (engine/collection/epochmgr/engine.go), an epoch's clusters start when its first block is finalized.
+/// They stop after its last block, once all their transactions have expired. A node here has timers for only two
+/// clusters. So if epochs are shorter than the transaction expiry, a cluster stops early, when the second epoch after
+/// its own begins.
+/// </remarks>
+internal sealed class ClusterReplicas
+{
+    private readonly NodeId self;
+    private readonly SharedClusterState commons;
+    private readonly MainChain main;
+    private readonly CollectionStore store;
+    private readonly List<ClusterReplica> open = new(2);
+
+    /// <param name="self">The node's signing identity.</param>
+    /// <param name="store">The node's stored collections.</param>
+    /// <param name="written">The replica states persisted before a restart; null if the node never ran.</param>
+    public ClusterReplicas(NodeId self, SharedClusterState commons, MainChain main, CollectionStore store,
+        IReadOnlyList<ClusterReplicaDisk>? written)
+    {
+        (this.self, this.commons, this.main, this.store) = (self, commons, main, store);
+        if (written is null)
+        {
+            Open(main.Epoch, true);
+            return;
+        }
+
+        foreach (ClusterReplicaDisk disk in written) open.Add(new ClusterReplica(self, commons, main, store, disk, false));
+    }
+
+    /// <summary>The running replicas, oldest first.</summary>
+    public IReadOnlyList<ClusterReplica> All => open;
+
+    /// <summary>The running replicas as a span, oldest first.</summary>
+    internal ReadOnlySpan<ClusterReplica> Current => open.Items();
+
+    /// <summary>The replica for a cluster; null if the node runs none.</summary>
+    public ClusterReplica? Find(ClusterId cluster)
+    {
+        foreach (ClusterReplica seat in Current)
+        {
+            if (seat.Cluster == cluster) return seat;
+        }
+
+        return null;
+    }
+
+    /// <summary>Whether this node is permanently done with the clusters of the given epoch.</summary>
+    public bool AreOver(int epoch)
+    {
+        foreach (ClusterReplica seat in Current)
+        {
+            if (seat.Epoch <= epoch) return false;
+        }
+
+        return epoch <= main.Epoch;
+    }
+
+    /// <summary>Stops and starts replicas after a finalized main-chain block has been recorded.</summary>
+    /// <param name="now">The node's clock.</param>
+    /// <param name="before">The epoch of the previous block.</param>
+    /// <param name="into">Receives a new replica's initial effects.</param>
+    public void Follow(SimTime now, int before, Effects into)
+    {
+        for (int i = open.Count - 1; i >= 0; i--)
+        {
+            if (IsOver(open[i].Epoch)) open.RemoveAt(i);
+        }
+
+        if (main.Epoch == before) return;
+        commons.Plan.Begin(main.Epoch, main.Finalized.State);
+        if (Open(main.Epoch, false) is { } begun) begun.Start(now, into);
+    }
+
+    /// <summary>The height at which an epoch's clusters stop; null while the epoch lasts.</summary>
+    public static Height? StopHeight(MainChain main, int epoch, ulong expiry) =>
+        main.LastHeight(epoch) is { } last ? new Height(last.Value + expiry + 1) : null;
+
+    private bool IsOver(int epoch) =>
+        epoch < main.Epoch - 1
+        || StopHeight(main, epoch, commons.Spec.TransactionExpiry) is { } stop && main.Finalized.Height >= stop;
+
+    private ClusterReplica? Open(int epoch, bool isFirst)
+    {
+        if (commons.Plan.ClusterOf(self, epoch) is not { } cluster) return null;
+        var seat = new ClusterReplica(self, commons, main, store,
+            ClusterReplicaDisk.Of(cluster, commons.NewLedger(cluster)), isFirst);
+        open.Add(seat);
+        return seat;
+    }
+}

@@ -1,0 +1,395 @@
+using FlowSim.HotStuff;
+using FlowSim.Pipeline;
+using FlowSim.ProtocolState;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Epochs;
+
+/// <summary>Maintains a node's protocol state, and wraps the engine of its role.</summary>
+/// <remarks>
+/// If a block commits to a different state than the node computes, a replica rejects the block; a follower, which sees
+/// only certified blocks, exits (state/protocol/badger/mutator.go). Epoch changes are applied at finalization.
+/// </remarks>
+internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus, IBeaconKeys, IAgreedParameters
+{
+    private readonly IEngine role;
+    private readonly IPayloads? payloads;
+    private readonly IEpochPart[] parts;
+    private readonly KnownEpochs epochs;
+    private readonly TransitionCache evolutions;
+    private readonly VersionSupport support;
+    private readonly VersionSupport? execution;
+    private readonly IReadOnlyList<Parameters> parameters;
+    private readonly EjectionRule ejection;
+    private readonly KnownPeers peers;
+    private readonly NodeId self;
+    private readonly DkgPart? dkg;
+    private readonly EpochCommittees committees;
+    private readonly SnapshotServer? snapshotServer;
+    private readonly Disk found;
+    private readonly BlockStates states;
+    private readonly SealedBeacons beacons;
+    private readonly Ledger ledger;
+
+    /// <summary>Restores a node's protocol state from its disk.</summary>
+    /// <param name="start">The node's startup state; its last finalized block has a protocol state.</param>
+    /// <param name="role">The engine of the node's role.</param>
+    /// <param name="parts">The components that prepare the next epoch.</param>
+    /// <param name="spec">The rules, and the versions that its software supports.</param>
+    /// <param name="epochs">The epochs known to this node's consensus core.</param>
+    /// <param name="shared">What all nodes share.</param>
+    public ProtocolStateEngine(EngineStart start, IEngine role, IReadOnlyList<IEpochPart> parts, ProtocolStateSpec spec,
+        KnownEpochs epochs, SharedEpochState shared)
+    {
+        (this.role, this.parts, this.epochs) = (role, [.. parts], epochs);
+        (self, support, ejection, parameters) = (start.Self, spec.Support, spec.Ejection, spec.Parameters);
+        execution = spec.Execution;
+        foreach (IEpochPart part in parts) dkg ??= part as DkgPart;
+        payloads = role as IPayloads;
+        (evolutions, committees) = (shared.Evolutions, shared.Committees);
+        (found, ledger) = (start.Disk, start.Ledger);
+        states = new BlockStates(found);
+        peers = new KnownPeers(ejection, ((KeyValueSnapshot)states.Final).Epochs);
+        beacons = start.Beacons ?? new SealedBeacons();
+        if (start.Roster.RoleOf(start.Self) == Role.Access)
+            snapshotServer = new SnapshotServer(start.Ledger, beacons, spec.Knowledge);
+    }
+
+    public object? Saved
+    {
+        get
+        {
+            object?[] ofParts = new object?[parts.Length];
+            for (int i = 0; i < ofParts.Length; i++) ofParts[i] = parts[i].Saved;
+            return new ProtocolStateDisk(role.Saved, ofParts, beacons.ToList());
+        }
+    }
+
+    internal IEngine RoleEngine => role;
+
+    /// <summary>Whether this class or its epoch components read a message kind. Other kinds go only to the role's
+    /// engine.</summary>
+    internal static bool ReadsItself(MessageKind kind) =>
+        kind is MessageKind.SnapshotRequest or MessageKind.DkgShare or MessageKind.ContractAnswer;
+
+    public void Start(SimTime now, Effects into)
+    {
+        if (!CanGoOn(into)) return;
+        role.Start(now, into);
+        foreach (IEpochPart part in parts) part.Start(now, into);
+    }
+
+    public void Receive(SimTime now, NodeId from, Message message, Effects into)
+    {
+        if (message is Message.Pipeline.SnapshotRequest request)
+        {
+            snapshotServer?.Answer(from, request, into);
+            return;
+        }
+
+        foreach (IEpochPart part in parts) part.Receive(now, from, message, into);
+        role.Receive(now, from, message, into);
+    }
+
+    public void OnTimer(SimTime now, TimerKind timer, Effects into)
+    {
+        if (timer != TimerKind.Epoch) role.OnTimer(now, timer, into);
+        else foreach (IEpochPart part in parts) part.OnTimer(now, into);
+    }
+
+    public void Done(SimTime now, Job job, Effects into) => role.Done(now, job, into);
+
+    public void OnCall(SimTime now, ClientCall call, Effects into) => role.OnCall(now, call, into);
+
+    public bool Admits(NodeId sender, Message message) => sender == self || peers.Admits(sender, message);
+
+    public FilterResult WorthOf(Message message) => message switch
+    {
+        Message.Pipeline.SnapshotRequest => snapshotServer is null ? FilterResult.NothingEver : FilterResult.Reading,
+        Message.Pipeline.DkgShare or Message.Pipeline.ContractAnswer =>
+            parts.Length == 0 ? FilterResult.NothingEver : FilterResult.Reading,
+        _ => role.WorthOf(message),
+    };
+
+    public void Incorporated(SimTime now, Block block, Effects into)
+    {
+        if (payloads is null && !Commits(block, into))
+        {
+            // Exit, as the block's protocol state does not match this node's. If the node has already exited on an
+            // unsupported version, that exit cause is kept.
+            into.Exit();
+            return;
+        }
+
+        role.Incorporated(now, block, into);
+    }
+
+    public void Finalized(SimTime now, Block block, Effects into)
+    {
+        CommittedState before = states.Final;
+        states.Finalize(block);
+        if (!ReferenceEquals(before, states.Final))
+            Take(block, (KeyValueSnapshot)before, (KeyValueSnapshot)states.Final, into);
+        Hear(block, before, into);
+        role.Finalized(now, block, into);
+        foreach (IEpochPart part in parts) part.Finalized(now, block, before, into);
+    }
+
+    public Payload? Build(View view, Block parent, Effects into)
+    {
+        if (payloads!.Build(view, parent, into) is not Payload.Main built) return null;
+        CommittedState before = StateOf(parent);
+        try
+        {
+            ulong signal = ((KeyValueSnapshot)before).Readiness is null ? 0 : support.NewestRead;
+            TransitionResult evolved = TransitionCache.Next(before, view, built.Seals, support, new Signal(self, signal));
+            return new Payload.Main(
+                built.Guarantees, built.Receipts, built.Seals, built.LastSeal, evolved.Snapshot, signal);
+        }
+        catch (ProtocolStateException)
+        {
+            End(before, view, into);
+            return null;
+        }
+    }
+
+    public bool IsValid(Block block) => payloads!.IsValid(block);
+
+    public bool IsAccepted(Block block, Effects into) => IsValid(block) && Commits(block, into);
+
+    /// <summary>Whether a node is ejected as of a block, which is the last finalized block or a later one.</summary>
+    public bool IsEjected(NodeId node, Block asOf) =>
+        ejection != EjectionRule.AtSwitchover && StateOf(asOf).IsEjected(node);
+
+    public bool Holds(View view)
+    {
+        if (dkg is null) return false;
+        EpochState now = ((KeyValueSnapshot)states.Final).Epochs;
+        ulong counter = now.Current.Counter;
+        return dkg.HoldsKey(view > now.Current.FinalView ? counter + 1
+            : view < now.Current.FirstView ? counter - 1 : counter);
+    }
+
+    /// <summary>The consensus parameters that governance set for a view, if any. A change is accepted only if it is
+    /// scheduled far enough ahead to be finalized before it applies.</summary>
+    public AgreedParameters? ParametersIn(View view) =>
+        ((KeyValueSnapshot)states.Final).Parameters?.In(view) is { } number
+            ? new AgreedParameters(number, parameters[number])
+            : null;
+
+    /// <summary>The state that a block commits to.</summary>
+    public static CommittedState StateOf(Block block) => ((Payload.Main)block.Payload!).State!;
+
+    /// <summary>Whether a block commits to the state that the node computes. Exits on an unsupported version.</summary>
+    private bool Commits(Block block, Effects into)
+    {
+        if (states.Find(block.ParentId) is not { } parent || EvolvedBy(block, parent, into) is not { } evolved)
+            return false;
+        KeyValueSnapshot own = evolved.Snapshot;
+        if (block.State is { } claimed && (ReferenceEquals(claimed, own) || claimed.Id == own.Id))
+        {
+            states.Add(block);
+            return true;
+        }
+
+        into.Report(new Notice.StateMismatch(block, own.Id));
+        return false;
+    }
+
+    /// <summary>A block's state transition; null if the software does not support the version, in which case the
+    /// process exits.</summary>
+    private TransitionResult? EvolvedBy(Block block, CommittedState parent, Effects into)
+    {
+        try
+        {
+            TransitionResult evolved = evolutions.Of(block, parent, support);
+            return CanExecute(evolved.Snapshot, block.View, into) ? evolved : null;
+        }
+        catch (ProtocolStateException)
+        {
+            End(parent, block.View, into);
+            return null;
+        }
+    }
+
+    /// <summary>Checks that the node supports a block's execution version, and exits if not. Only execution and
+    /// verification nodes with an image are checked.</summary>
+    private bool CanExecute(KeyValueSnapshot state, View view, Effects into)
+    {
+        if (execution?.Reads(state.Execution.Version) != false) return true;
+        into.Report(new Notice.UnsupportedVersion(view, state.Execution.Version, IsOfExecution: true));
+        into.Exit(StopCause.Outdated);
+        return false;
+    }
+
+    /// <summary>Whether a starting node can continue from the blocks on its disk. It exits if its software cannot
+    /// process their protocol states, for example because of an unsupported version.</summary>
+    /// <remarks>flow-go does not persist the block that caused an exit, but it too exits after a restart, as it
+    /// receives that block again at once.</remarks>
+    private bool CanGoOn(Effects into)
+    {
+        var last = (KeyValueSnapshot)states.Final;
+        if (!support.Reads(last.Version))
+        {
+            into.Report(new Notice.UnsupportedVersion(found.Finalized.View, last.Version));
+            into.Exit(StopCause.Outdated);
+            return false;
+        }
+
+        if (!CanExecute(last, found.Finalized.View, into)) return false;
+        if (ledger.Find(found.Finalized.ParentId) is { Block: var parentOfLast }
+            && EpochChanges.Between(((KeyValueSnapshot)StateOf(parentOfLast)).Epochs, last.Epochs)
+                .Contains(EpochChange.CommittedWithoutSetup))
+        {
+            into.Exit();
+            return false;
+        }
+
+        foreach (Message.Proposal proposal in found.Proposals)
+        {
+            if (states.Find(proposal.Block.ParentId) is { } parent
+                && EvolvedBy(proposal.Block, parent, into) is null) return false;
+        }
+
+        return true;
+    }
+
+    private static void End(CommittedState parent, View view, Effects into)
+    {
+        into.Report(new Notice.UnsupportedVersion(view, ((KeyValueSnapshot)parent).VersionAt(view)));
+        into.Exit(StopCause.Outdated);
+    }
+
+    private void Take(Block block, KeyValueSnapshot before, KeyValueSnapshot after, Effects into)
+    {
+        into.Report(new Notice.StateChanged(block, before, after));
+        IReadOnlyList<EpochChange> changes = EpochChanges.Between(before.Epochs, after.Epochs);
+        peers.Renew(after.Epochs, changes);
+        foreach (EpochChange change in changes)
+        {
+            if (change == EpochChange.CommittedPhaseStarted) epochs.Add(committees.Of(after.Epochs.Next!));
+            else if (change == EpochChange.Extended) epochs.Extend(after.Epochs.Current.Timing);
+            else if (change == EpochChange.CommittedWithoutSetup) into.Exit();
+        }
+    }
+
+    /// <summary>Processes the service events that a finalized block seals.</summary>
+    private void Hear(Block block, CommittedState before, Effects into)
+    {
+        IReadOnlyList<Seal> seals = ((Payload.Main)block.Payload!).Seals;
+        List<ServiceEvent>? events = null;
+        foreach (Seal seal in seals.Items())
+            if (!seal.Result.ServiceEvents.Items().IsEmpty) (events ??= []).AddRange(seal.Result.ServiceEvents);
+        if (events is null) return;
+        beacons.AddLastOf(block.Height, events);
+        if (EvolvedBy(block, before, into) is not { } evolved) return;
+        foreach (EventOutcome outcome in evolved.Outcomes)
+            into.Report(new Notice.ServiceEventJudged(
+                block, events[outcome.Event], (byte)outcome.Verdict, (byte)outcome.Fault));
+    }
+}
+
+/// <summary>The settings of a node's protocol state maintenance.</summary>
+/// <param name="Support">The versions that the node's software supports.</param>
+/// <param name="Ejection">When nodes start to ignore an ejected node.</param>
+/// <param name="Knowledge">Which version beacons snapshots include.</param>
+/// <param name="Parameters">The parameter sets that governance can select, by number.</param>
+internal sealed record ProtocolStateSpec(VersionSupport Support, EjectionRule Ejection, BeaconKnowledge Knowledge,
+    IReadOnlyList<Parameters> Parameters)
+{
+    /// <summary>The execution versions that the software supports; null if they are not checked.</summary>
+    public VersionSupport? Execution { get; init; }
+}
+
+/// <summary>A node's persisted state apart from its consensus core, in runs with a protocol state.</summary>
+/// <param name="Role">The role engine's state.</param>
+/// <param name="Parts">Each epoch component's state, in order.</param>
+/// <param name="Beacons">The version beacons that it indexed.</param>
+internal sealed record ProtocolStateDisk(
+    object? Role, IReadOnlyList<object?> Parts, IReadOnlyList<SealedBeacon> Beacons)
+{
+    /// <summary>A copy without the private random beacon keys.</summary>
+    public ProtocolStateDisk WithoutKeys() =>
+        this with { Parts = [.. Parts.Select(part => part is BeaconKeys ? BeaconKeys.None : part)] };
+}
+
+/// <summary>The protocol states of a node's last finalized block and of those above it, by block.</summary>
+/// <remarks>
+/// A follower's disk may hold blocks that it has not validated yet; it validates them once they are certified.
+/// </remarks>
+internal sealed class BlockStates
+{
+    private readonly List<Block> unfinalized = new(4);
+    private IdMap<CommittedState> states = new();
+    private BlockId final;
+
+    public BlockStates(Disk disk)
+    {
+        final = disk.Finalized.Id;
+        Final = states.At(final.Value) = ProtocolStateEngine.StateOf(disk.Finalized);
+        foreach (Message.Proposal proposal in disk.Proposals) Add(proposal.Block);
+    }
+
+    /// <summary>The state of the last finalized block.</summary>
+    public CommittedState Final { get; private set; }
+
+    public CommittedState? Find(BlockId block) => states.Find(block.Value);
+
+    /// <summary>Stores the validated state that a block commits to.</summary>
+    public void Add(Block block)
+    {
+        if (states.TryAdd(block.Id.Value, ProtocolStateEngine.StateOf(block))) unfinalized.Add(block);
+    }
+
+    /// <summary>Prunes the states of a finalized block's ancestors and of orphaned blocks in earlier views.</summary>
+    public void Finalize(Block block)
+    {
+        Add(block);
+        states.Remove(final.Value);
+        (final, Final) = (block.Id, ProtocolStateEngine.StateOf(block));
+        foreach (Block past in unfinalized.Items())
+            if (past.View < block.View) states.Remove(past.Id.Value);
+        unfinalized.RemoveUpTo(block.View);
+    }
+}
+
+/// <summary>Filters senders: drops messages from nodes that the local identity list marks as ejected.</summary>
+/// <remarks>
+/// flow-go network/validator/authorized_sender_validator.go. The list is built at startup and refreshed when an epoch
+/// phase begins (network/p2p/cache/protocol_state_provider.go). gRPC requests are served to any node. flow-go also
+/// disconnects from an ejected node. Here that node still receives messages, including requests for blocks and
+/// collections: its response is dropped, and the retry may go to another peer.
+/// </remarks>
+internal sealed class KnownPeers
+{
+    private readonly EjectionRule rule;
+    private readonly HashSet<NodeId> ejected = [];
+
+    /// <param name="rule">When nodes start to drop an ejected node's messages.</param>
+    /// <param name="atStart">The epochs as of the last final block.</param>
+    public KnownPeers(EjectionRule rule, EpochState atStart)
+    {
+        this.rule = rule;
+        Note(atStart);
+    }
+
+    public bool Admits(NodeId sender, Message message) =>
+        ejected.Count == 0 || !ejected.Contains(sender) || message.IsCall;
+
+    /// <summary>Refreshes the list of ejected nodes after a finalized state change, if the ejection rule requires
+    /// it.</summary>
+    public void Renew(EpochState epochs, IReadOnlyList<EpochChange> changes)
+    {
+        if (rule == EjectionRule.AtSeal || changes.Contains(EpochChange.Transition)
+            || changes.Contains(EpochChange.SetupPhaseStarted) || changes.Contains(EpochChange.CommittedPhaseStarted))
+            Note(epochs);
+    }
+
+    private void Note(EpochState epochs)
+    {
+        if (rule == EjectionRule.AtSwitchover) return;
+        ejected.UnionWith(epochs.Current.Ejected);
+        ejected.UnionWith(epochs.Previous?.Ejected ?? []);
+        ejected.UnionWith(epochs.Next?.Ejected ?? []);
+    }
+}

@@ -1,0 +1,226 @@
+using FlowSim.Faults;
+using FlowSim.HotStuff;
+using FlowSim.Liars;
+using FlowSim.ProtocolState;
+using FlowSim.Specs;
+
+namespace FlowSim.Oracles;
+
+/// <summary>The oracles' node registry: which invariants apply to each node, and what it can know.</summary>
+/// <remarks>The invariants for honest nodes do not apply to Byzantine nodes, or to twins (processes that share an
+/// identity): each twin is honest, but together they may equivocate. Nor do they apply to a node that loses its disk,
+/// as it has forgotten what it signed.</remarks>
+internal sealed class CheckedNodes : NodeDirectory
+{
+    private readonly bool[] isHonest;
+    private readonly bool[] isPunctual;
+    private readonly View[] knownUntil;
+    private readonly List<(View After, SimTime At)>?[] lessons;
+    private readonly Parameters[] parameters;
+    private readonly Dictionary<Committee, HashSet<NodeId>> keyHolders = [];
+    private View? unsafeFrom;
+
+    /// <inheritdoc/>
+    public CheckedNodes(RunSpec spec, IReadOnlyList<CommittedEpoch>? first = null)
+        : base(spec, first)
+    {
+        isHonest = Honest();
+        isPunctual = Punctual();
+        parameters = new Parameters[Nodes];
+        for (int node = 0; node < Nodes; node++)
+            parameters[node] = spec.ParametersOf(node < spec.Upgrade?.Initial.Count ? spec.Upgrade.Initial[node] : 0);
+        knownUntil = new View[Nodes];
+        lessons = new List<(View, SimTime)>?[Nodes];
+        Array.Fill(knownUntil, spec.Protocol is null ? new View(ulong.MaxValue) : Epochs.Newest.Timing.FinalView);
+        foreach (CommittedEpoch epoch in Epochs.All) Judge(epoch);
+    }
+
+    public bool IsHonest(NodeId node) => isHonest[node.Index];
+
+    /// <summary>A consensus node's current parameters.</summary>
+    public Parameters ParametersOf(NodeId node) => parameters[node.Index];
+
+    /// <summary>Whether no node is Byzantine, has a twin or forgets what it signed.</summary>
+    public bool IsEveryoneHonest => Array.TrueForAll(isHonest, honest => honest);
+
+    /// <summary>Whether a node is never paused and never has a clock offset.</summary>
+    public bool IsPunctual(NodeId node) => isPunctual[node.Index];
+
+    /// <summary>Whether a node knows a view's epoch, and so can tell whether it is in that view's committee.</summary>
+    public bool Knows(NodeId node, View view) => view <= knownUntil[node.Index];
+
+    /// <summary>Since when a node has known the epoch of a view; never, if it does not know it.</summary>
+    /// <remarks>
+    /// An invariant about a past time, such as a deadline, must use this method, not <see cref="Knows"/>.
+    /// </remarks>
+    internal SimTime KnownSince(NodeId node, View view)
+    {
+        if (!Knows(node, view)) return SimTime.Never;
+        List<(View After, SimTime At)>? learned = lessons[node.Index];
+        for (int i = (learned?.Count ?? 0) - 1; i >= 0; i--)
+        {
+            if (view > learned![i].After) return learned[i].At;
+        }
+
+        return SimTime.Zero;
+    }
+
+    /// <summary>Whether a committee member holds a private random-beacon key.</summary>
+    public bool HoldsKey(Committee committee, int member) => committee.HasBeaconKey(member)
+        && (!keyHolders.TryGetValue(committee, out HashSet<NodeId>? holders)
+            || holders.Contains(committee.Members[member]));
+
+    /// <summary>Whether faulty weight is within the safety bound in every epoch known so far.</summary>
+    public bool ToleratesFaults => unsafeFrom is null;
+
+    /// <summary>
+    /// Whether safety is guaranteed up to a view: any two quorums share an honest member, so a view has at most one QC.
+    /// </summary>
+    /// <remarks>
+    /// After an epoch whose quorums may share no honest member, the chain may have forked, so nodes may disagree from
+    /// then on.
+    /// </remarks>
+    public bool IsSafetyOwed(View view) => unsafeFrom is not { } from || view < from;
+
+    /// <inheritdoc/>
+    public override bool Learn(EpochState state)
+    {
+        if (!base.Learn(state)) return false;
+        Judge(Epochs.Newest);
+        return true;
+    }
+
+    internal override bool LearnOfSpork(EpochEntry epoch)
+    {
+        if (!base.LearnOfSpork(epoch)) return false;
+        Judge(Epochs.Newest);
+        return true;
+    }
+
+    internal void Set(NodeId node, Parameters to) => parameters[node.Index] = to;
+
+    /// <summary>Records which key holders listed in a committed epoch really have their keys.</summary>
+    internal void Entrust(CommittedEpoch epoch, HashSet<NodeId> holders) =>
+        keyHolders.TryAdd(epoch.Committee, holders);
+
+    /// <summary>Forgets which epochs a node knows, after its disk was rolled back.</summary>
+    internal void Unteach(NodeId node) => knownUntil[node.Index] = default;
+
+    /// <summary>Records when a node learned the epochs up to a view.</summary>
+    internal void Teach(NodeId node, View final, SimTime at)
+    {
+        if (Knows(node, final)) return;
+        (lessons[node.Index] ??= []).Add((knownUntil[node.Index], at));
+        knownUntil[node.Index] = final;
+    }
+
+    private void Judge(CommittedEpoch epoch)
+    {
+        Committee committee = epoch.Committee;
+        ulong faulty = 0;
+        for (int member = 0; member < committee.Size; member++)
+        {
+            if (!isHonest[committee.Members[member].Index]) faulty += committee.WeightOf(member);
+        }
+
+        if (2 * committee.WeightToCertify <= committee.TotalWeight + faulty) unsafeFrom ??= epoch.Timing.FirstView;
+    }
+
+    private bool[] Honest()
+    {
+        bool[] honest = new bool[Nodes];
+        Array.Fill(honest, true);
+        foreach (NodeFault fault in Spec.NodeFaults)
+        {
+            if (fault.Effect.Loses != DiskLoss.Everything) continue;
+            foreach (int node in fault.Nodes.Members) honest[node] = false;
+        }
+
+        foreach (ByzantineBehaviour liar in Spec.Liars)
+        {
+            foreach (int node in liar.Nodes.Members) honest[node] = false;
+        }
+
+        for (int node = 0; node < honest.Length; node++)
+        {
+            NodeId identity = IdentityOf(new NodeId(node));
+            if (identity.Index == node) continue;
+            honest[node] = false;
+            honest[identity.Index] = false;
+        }
+
+        return honest;
+    }
+
+    private bool[] Punctual()
+    {
+        bool[] punctual = new bool[Nodes];
+        Array.Fill(punctual, true);
+        foreach (NodeFault fault in Spec.NodeFaults)
+        {
+            Impairment effect = fault.Effect;
+            if (!effect.IsFrozen && effect.ClockOffset == SimDuration.Zero) continue;
+            foreach (int node in fault.Nodes.Members) punctual[node] = false;
+        }
+
+        return punctual;
+    }
+}
+
+/// <summary>Records each consensus node's current parameters. Checks nothing.</summary>
+internal sealed class ParameterRegister(CheckedNodes cast) : NoticeObserver(cast)
+{
+    private readonly NodeSettings settings = new(cast.Spec);
+
+    public override IReadOnlyList<Type> Hears { get; } =
+        [typeof(Notice.Runs), typeof(Notice.ParametersAgreed), typeof(Notice.ConfigSet), typeof(Notice.Stopped)];
+
+    public override void On(in TraceEvent entry)
+    {
+        settings.On(entry.Node.Index, entry.Notice, entry.At);
+        Parameters others = entry.Notice switch
+        {
+            Notice.Runs runs => Cast.Spec.ParametersOf(runs.Image),
+            Notice.ParametersAgreed agreed => Cast.Spec.AgreedParameters[agreed.Number],
+            _ => Cast.ParametersOf(entry.Node),
+        };
+        Cast.Set(entry.Node, others with { CruiseControl = settings.CruiseControlOf(entry.Node.Index) });
+    }
+}
+
+/// <summary>
+/// Tracks process exits, so that liveness checks exclude those nodes. Operators may stop a node, or it may exit itself,
+/// as in flow-go on evidence of incorrect execution. After a spork, each node counts again once it bootstraps from the
+/// new root.
+/// </summary>
+/// <remarks>
+/// This tracker checks nothing and runs before the oracles. Only pipeline engines, operators and outages stop a
+/// process.
+/// </remarks>
+internal sealed class ProcessExits(CheckedNodes cast, Stabilization calm) : NoticeObserver(cast)
+{
+    public override IReadOnlyList<Type> Hears { get; } =
+        cast.Spec is { Pipeline: null, Upgrade: null, Outages: null }
+            ? []
+            : [typeof(Notice.Stopped), typeof(Notice.Sporked)];
+
+    public override bool HearsLiars => true;
+
+    public override void On(in TraceEvent entry)
+    {
+        if (entry.Notice is Notice.Sporked)
+        {
+            calm.BeginAnew(entry.At);
+            return;
+        }
+
+        if (!Cast.IsHonest(entry.Node)) return;
+        foreach (NodeFault fault in Cast.Spec.NodeFaults)
+        {
+            if (fault.Effect.IsDown && fault.During.From == entry.At && fault.Nodes.Contains(entry.Node.Index))
+                return;
+        }
+
+        calm.Lose(entry.Node);
+    }
+}

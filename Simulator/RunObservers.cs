@@ -1,0 +1,107 @@
+using FlowSim.Network;
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim;
+
+/// <summary>A run's observers: its digest with checkpoints, its probes, and its stop condition.</summary>
+internal sealed class RunObservers(IReadOnlyList<IProbe> probes, RunSpec spec, DigestListener? deeds)
+{
+    /// <summary>Views between two checkpoints of the digest.</summary>
+    private const ulong CheckpointViews = 1000;
+
+    private readonly IProbe[] probes = [.. probes];
+    private readonly INetworkProbe[] networkProbes = [.. probes.OfType<INetworkProbe>()];
+    private readonly StallTimeout? patience = spec.Stop.Time == SimTime.Never ? new StallTimeout(spec) : null;
+    private readonly ExecutionWait? wait = spec.Stop.Awaited is { } blocks ? new ExecutionWait(spec, blocks) : null;
+    private readonly List<Checkpoint> checkpoints = [];
+    private readonly View stopView = spec.Stop.View;
+    private View highest;
+
+    public TraceDigest Digest { get; } = new();
+
+    /// <summary>Receives every input to the digest; null if unused, to avoid the cost.</summary>
+    public DigestListener? Deeds { get; } = deeds;
+
+    public IReadOnlyList<Checkpoint> Checkpoints => checkpoints;
+
+    public bool HasReachedStopView => highest >= stopView;
+
+    /// <summary>When the run ends, unless it reaches its stop view first.</summary>
+    public SimTime End
+    {
+        get
+        {
+            SimTime end = SimTime.Max(patience?.End ?? wait?.End ?? spec.Stop.Time, Runbook?.Until ?? SimTime.Zero);
+            foreach (ProcedureRun own in Procedures) end = SimTime.Max(end, own.Until);
+            return end;
+        }
+    }
+
+    /// <summary>The users' procedures, which extend the run while they act.</summary>
+    public ProcedureRun[] Procedures { get; set; } = [];
+
+    /// <summary>The operators who read the nodes' logs; their repairs extend the run. Null for none.</summary>
+    public RunbookRun? Runbook { get; set; }
+
+    /// <summary>The operators of scripted recoveries, who read the nodes' logs; null for none.</summary>
+    public Incidents? Recoveries { get; set; }
+
+    /// <summary>The operators of a drain, who read the version beacons; null for none.</summary>
+    public DrainRun? Drain { get; set; }
+
+    /// <summary>The late operators, whose return extends the run; null for none.</summary>
+    public LateOperators? Late { get; set; }
+
+    /// <summary>The restarts of selected nodes, which may wait for a height; null for none.</summary>
+    public SelectedRestarts? Restarts { get; set; }
+
+    /// <summary>Adds a notice to the digest and passes it to the observers. The digest already has its node and
+    /// time.</summary>
+    public void Report(in TraceEvent entry)
+    {
+        Deeds?.Invoke(new DigestEntry(entry.At, entry.Node.Index, -1, entry.Notice), Digest);
+        entry.Notice.Into(Digest);
+        if (entry.Notice is Notice.EnteredView { View: var view } && view > highest) Advance(view);
+        patience?.On(entry);
+        wait?.On(entry);
+        Runbook?.On(entry);
+        Recoveries?.On(entry);
+        Restarts?.On(entry);
+        if (Late is { } late) wait?.Allow(late.BusyUntil);
+        if (Drain is { } drain)
+        {
+            drain.On(entry.Notice);
+            wait?.Allow(drain.BusyUntil);
+        }
+
+        foreach (IProbe probe in probes) probe.On(entry);
+    }
+
+    /// <summary>Reports a notice that affects no node, and so stays out of the digest.</summary>
+    public void Inform(in TraceEvent entry)
+    {
+        foreach (IProbe probe in probes) probe.On(entry);
+    }
+
+    /// <summary>Receives message events; null if unused, to avoid the cost.</summary>
+    public DeliveryListener? Passages => networkProbes.Length == 0 ? null : Report;
+
+    public void Conclude(SimTime at)
+    {
+        foreach (IProbe probe in probes) probe.End(at);
+    }
+
+    private void Report(in DeliveryEvent passage)
+    {
+        foreach (INetworkProbe probe in networkProbes) probe.On(passage);
+    }
+
+    private void Advance(View view)
+    {
+        ulong passed = view.Value / CheckpointViews;
+        if (highest.Value > 0 && passed > highest.Value / CheckpointViews)
+            checkpoints.Add(new Checkpoint(new View(passed * CheckpointViews), Digest.Text));
+        highest = view;
+    }
+}

@@ -1,0 +1,291 @@
+using FlowSim.Epochs;
+using FlowSim.Faults;
+using FlowSim.HotStuff;
+using FlowSim.Liars;
+using FlowSim.Pipeline;
+using FlowSim.Roles;
+using FlowSim.Specs;
+using FlowSim.Sync;
+using FlowSim.Upgrades;
+
+namespace FlowSim;
+
+/// <summary>Builds a node's core (its protocol state machine) from its disk.</summary>
+internal sealed class CoreFactory
+{
+    private readonly RunSpec spec;
+    private readonly TestHooks seams;
+    private readonly KnownEpochs planned;
+    private readonly NodeId[] identities;
+    private readonly ulong[] keys;
+    private readonly ByzantineFactory factory;
+    private readonly Block root;
+    private readonly Archive archive;
+    private readonly KeyedRandom.Purpose elapsed;
+    private readonly SyncPeers peers;
+    private readonly Engines? engines;
+    private readonly JoiningNodes? joining;
+    private SporkStart? spork;
+
+    public CoreFactory(RunSpec spec, TestHooks seams, ulong[] keys, KeyedRandom luck)
+    {
+        (this.spec, this.seams, this.keys) = (spec, seams, keys);
+        planned = KnownEpochs.Planned(spec.Nodes, spec.Epochs, luck, spec.LeadersInTurn);
+        identities = NodeSpec.Identities(spec.Nodes);
+        factory = new ByzantineFactory(spec.Nodes, identities, spec.Liars, spec.Parameters.Pacemaker.MinTimeout)
+        {
+            HasGossip = spec.Network.Gossip is not null,
+        };
+        elapsed = luck.For("age of the synchronisation timer");
+        peers = new SyncPeers(luck, keys);
+        root = Block.Root(spec.Epochs[0].FirstView);
+        if (spec.Pipeline is { } pipeline)
+        {
+            engines = new Engines(spec, pipeline, new Roster(spec.Nodes, keys));
+            root = engines.Root;
+        }
+
+        if (spec.Protocol is { } protocol) joining = new JoiningNodes(spec, protocol, keys, luck);
+        archive = new Archive(root, Readers());
+        if (spec.Upgrade is not null && spec.Pipeline?.Deviations.Count > 0)
+            throw new ArgumentException("a run can have images or execution deviations, but not both", nameof(spec));
+        if (spec.Upgrade is { MaySpork: true } && (spec.Protocol is null || spec.Sync is null))
+            throw new ArgumentException("a spork needs a protocol state, and nodes that serve blocks", nameof(spec));
+        if (spec.Upgrade is { } upgrade)
+            Installations = new Installations(upgrade.Images, upgrade.Initial, spec.Nodes.Count);
+    }
+
+    /// <summary>The members of each cluster, epoch by epoch; none without a pipeline.</summary>
+    public IReadOnlyList<IReadOnlyList<NodeId>> Clusters => engines?.Clusters ?? [];
+
+    /// <summary>Each node's software image; null in runs without images.</summary>
+    public Installations? Installations { get; }
+
+    /// <summary>The state of the gRPC endpoints.</summary>
+    public IEndpoints? Endpoints { get; set; }
+
+    /// <summary>The source of each process's live values; null in a run without live changes.</summary>
+    public AdminCommands? Admin { get; set; }
+
+    /// <summary>Each node's <see cref="EngineStart.NetworkHead"/>.</summary>
+    private Height?[] NetworkHeads => field ??= new Height?[spec.Nodes.Count];
+
+    /// <summary>Records that a node's next process starts during the run.</summary>
+    public void StartsLate(int node, ProcessTable fleet)
+    {
+        if (spec.Upgrade?.HasConditionalBugs is not true) return;
+        NetworkHeads[node] = new Height(
+            Enumerable.Range(0, spec.Nodes.Count).Max(one => fleet.ChainOf(one)?.Height.Value ?? 0));
+    }
+
+    /// <summary>Lets operators set the stop control of each starting node.</summary>
+    public void Follow(Operations operations) => engines?.Operations = operations;
+
+    /// <summary>Performs a spork: all nodes restart from one new root.</summary>
+    /// <param name="fleet">The nodes, all down.</param>
+    /// <param name="begins">When the new epoch is scheduled to begin.</param>
+    /// <returns>The node whose chain the root extends, and the root.</returns>
+    public (int Node, Block Root) BeginAnew(ProcessTable fleet, SimTime begins)
+    {
+        NodeDisk[] disks = [.. Enumerable.Range(0, spec.Nodes.Count).Select(fleet.Flush)];
+        int highest = 0;
+        for (int node = 0; node < disks.Length; node++)
+            if (disks[node].Written is not null && !(disks[node].Chain!.Height <= disks[highest].Chain?.Height))
+                highest = node;
+
+        Ledger chain = disks[highest].Chain!;
+        Disk written = disks[highest].Written!;
+        Height known = ((Payload.Main)written.Finalized.Payload!).LastSeal.Height;
+        Snapshot snapshot = SporkRoot.On(spec, chain, Array.ConvertAll(disks, disk => disk.Written), begins);
+        engines!.BeginAnew(chain, known);
+        spork = new SporkStart(snapshot, disks.Length);
+        fleet.ForgetBackups();
+        ulong epoch = snapshot.Head.State!.EpochCounter;
+        for (int node = 0; node < disks.Length; node++)
+        {
+            if (disks[node].Written is not null || (ulong)spec.Nodes[node].FirstEpoch <= epoch)
+                BeginAtRoot(node, disks[node]);
+        }
+
+        // The spork discards all backups, so a node that is restored later may need the root block. This otherwise
+        // unused ledger keeps the archive from pruning that block.
+        if (spec.Upgrade!.Operators.Restores is not null || spec.Upgrade.Acts.Any(act => act is OperatorAct.Restore))
+            _ = new Ledger(archive, snapshot.Head.Height);
+        return (highest, snapshot.Head);
+    }
+
+    /// <summary>Wipes a node's disk and bootstraps it from the spork's root, instead of a pre-spork backup.</summary>
+    public void BeginAtRoot(int node, ProcessTable fleet)
+    {
+        fleet.Wipe(node);
+        BeginAtRoot(node, fleet.DiskOf(node));
+    }
+
+    private void BeginAtRoot(int node, NodeDisk disk)
+    {
+        disk.Chain?.Discard();
+        disk.Written = spork!.Prepare(node, disk.Written);
+        disk.Chain = LedgerFrom(spork.Snapshot);
+        disk.Schema = 0;
+    }
+
+    /// <summary>The root that a node's next process bootstraps from; null if it resumes from disk.</summary>
+    public Block? RootOf(int node, DiskLoss lost) =>
+        spork is { } born && (born.IsDue(node) || (lost == DiskLoss.Everything && joining?.IsLater(node) != true))
+            ? born.Snapshot.Head
+            : null;
+
+    /// <summary>Builds a starting node's core; a joining node first requests a snapshot.</summary>
+    /// <param name="node">Index into the population.</param>
+    /// <param name="disk">The node's disk; empty before its first start.</param>
+    /// <param name="lost">What the disk has lost.</param>
+    public ICore Core(int node, NodeDisk disk, DiskLoss lost)
+    {
+        if (disk.Written is null && RootOf(node, lost) is not null) BeginAtRoot(node, disk);
+        if (lost == DiskLoss.BeaconKeys && disk.Written is { Engine: ProtocolStateDisk keys } written)
+            disk.Written = written with { Engine = keys.WithoutKeys() };
+        Installations?.Run(node);
+        disk.Schema = Installations?.ImageOf(node).Schema ?? 0;
+        if (disk.Written is null && joining?.IsLater(node) == true)
+            return new Joiner(joining.Of(node, identities[node], served => Born(node, disk, served)));
+        Snapshot? snapshot = spork?.Take(node);
+        disk.Chain ??= new Ledger(archive);
+        return Made(node, disk.Written ?? Disk.Bootstrapped(root), disk.Chain,
+            isRestart: disk.Written is not null && snapshot is null, snapshot, lost);
+    }
+
+    private ICore Born(int node, NodeDisk disk, Snapshot snapshot)
+    {
+        disk.Chain = LedgerFrom(snapshot);
+        return Made(node, Disk.Bootstrapped(snapshot.Head), disk.Chain, isRestart: false, snapshot, DiskLoss.Nothing);
+    }
+
+    /// <summary>The chain of a node that starts from a snapshot, which reaches back from its sealed block for as long
+    /// as transactions live, but not beyond a spork (state/protocol/badger/snapshot.go).</summary>
+    private Ledger LedgerFrom(Snapshot snapshot)
+    {
+        ulong sealedHeight = snapshot.Segment[0].Height.Value;
+        ulong extraBlocks = ulong.Min(sealedHeight, spec.Pipeline!.Clusters.TransactionExpiry);
+        ulong sporkedAt = spork?.Snapshot.Segment[0].Height.Value ?? 0;
+        return new Ledger(archive, snapshot.Head.Height)
+        {
+            Lowest = new Height(ulong.Max(sealedHeight - extraBlocks, sporkedAt)),
+        };
+    }
+
+    private ICore Made(int node, Disk disk, Ledger ledger, bool isRestart, Snapshot? snapshot, DiskLoss lost)
+    {
+        KnownEpochs epochs = engines?.Known(disk) ?? planned;
+        SyncStart? sync = spec.Sync is null ? null : Sync(spec.Sync, node, ledger, epochs, !isRestart);
+        var start = new EngineStart(identities[node], root, disk, isRestart, ledger, engines?.Roster!,
+            new KeyedRandom(spec.Seed), snapshot, Installations?.ImageOf(node))
+        {
+            Endpoints = Endpoints,
+            NetworkHead = NetworkHeads[node],
+            Live = Admin?.ConfigOf(node),
+            HasLostDisk = lost == DiskLoss.Everything,
+        };
+        IEngine? engine = engines?.Make(node, start, seams, epochs);
+        ICore core = Chain(node, start.Disk, sync, engine, epochs);
+        return engine is null ? core : new RoleNode(core, engine);
+    }
+
+    /// <summary>Builds a node's main-chain core: a consensus participant if it is ever in a committee, else a
+    /// follower.</summary>
+    private ICore Chain(int node, Disk disk, SyncStart? sync, IEngine? engine, KnownEpochs epochs)
+    {
+        NodeId identity = identities[node];
+        Parameters parameters = spec.ParametersOf(Installations?.Running(node) ?? 0);
+        ConsensusRules rules = parameters.Rules ?? ConsensusRules.FlowGo;
+        string name = spec.Nodes[node].Name;
+        return spec.Nodes[identity.Index].IsParticipant
+            ? factory.Disguised(node, seams.Participant(new ReplicaStart(identity, disk, epochs,
+                parameters, SafetyConstants.FlowGo, sync, engine,
+                engine as IPayloads, engine as IEjectionStatus, engine as IBeaconKeys,
+                spec.AgreedParameters.Count > 0 ? engine as IAgreedParameters : null)
+            {
+                SetsTimestamps = spec.HasTimestamps,
+                DefersValidation = spec.AllProcessing.Any(costs => costs.ValidationTakesTime),
+                Name = name,
+                Live = Admin?.ConfigOf(node),
+                RunChoosesLeaders = spec.ChoosesLeaders,
+            }))
+            : new Follower(disk, epochs, sync, engine, rules,
+                spec.ChoosesLeaders ? new LeaderChoice(rules, epochs, name) : null);
+    }
+
+    private SyncStart Sync(SyncConfig config, int node, Ledger ledger, KnownEpochs epochs, bool isFirst) => new(config,
+        ledger, peers.Of(node, identities[node], ledger, epochs), isFirst ? Elapsed(config, node) : SimDuration.Zero);
+
+    /// <summary>Draws the initial phase of a node's sync poll timer, as nodes started at arbitrary times before the
+    /// run.</summary>
+    private SimDuration Elapsed(SyncConfig config, int node) =>
+        new(KeyedRandom.Below(elapsed.Draw(keys[node]), config.PollInterval.Nanoseconds));
+
+    /// <summary>How many ledgers begin at the root: those of the initial nodes, and of nodes that restart with a wiped
+    /// disk.</summary>
+    private int Readers()
+    {
+        int readers = 0;
+        for (int node = 0; node < spec.Nodes.Count; node++)
+            readers += joining?.IsLater(node) == true || ProcessScheduler.IsGone(node, SimTime.Zero, spec) ? 0 : 1;
+        foreach (NodeFault fault in spec.NodeFaults)
+        {
+            if (fault.Effect.Loses == DiskLoss.Everything && fault.During.Until != SimTime.Never)
+                readers += fault.Nodes.Members.Length;
+        }
+
+        return readers;
+    }
+}
+
+/// <summary>Each node's sync peers: the committee of its latest finalized block.</summary>
+/// <remarks>All nodes of a run share one peer table per committee.</remarks>
+internal sealed class SyncPeers(KeyedRandom luck, ulong[] keys)
+{
+    private readonly KeyedRandom.Purpose draws = luck.For("peers to synchronise with");
+    private readonly Dictionary<Committee, PeerTable> tables = [];
+
+    public Peers Of(int node, NodeId identity, Ledger ledger, KnownEpochs epochs) =>
+        new(draws.About(keys[node]), () => TableOf(Current(ledger, epochs)), identity);
+
+    private static Committee Current(Ledger ledger, KnownEpochs epochs) =>
+        ((ledger.At(ledger.Height) is { Block.View: var view } ? epochs.Of(view) : null)
+            ?? epochs.All[0]).Committee;
+
+    private PeerTable TableOf(Committee committee)
+    {
+        if (tables.TryGetValue(committee, out PeerTable? known)) return known;
+        var members = new (NodeId, ulong)[committee.Size];
+        for (int i = 0; i < members.Length; i++)
+            members[i] = (committee.Members[i], keys[committee.Members[i].Index]);
+        return tables[committee] = new PeerTable(members);
+    }
+}
+
+/// <summary>The nodes that join after the first epoch, and their bootstrap configuration.</summary>
+internal sealed class JoiningNodes
+{
+    private readonly RunSpec spec;
+    private readonly ProtocolSpec protocol;
+    private readonly ulong[] keys;
+    private readonly KeyedRandom.Purpose draws;
+    private readonly List<NodeId> servers = [];
+
+    public JoiningNodes(RunSpec spec, ProtocolSpec protocol, ulong[] keys, KeyedRandom luck)
+    {
+        (this.spec, this.protocol, this.keys) = (spec, protocol, keys);
+        draws = luck.For("access node to ask for a snapshot");
+        for (int i = 0; i < spec.Nodes.Count; i++)
+            if (spec.Nodes[i].Role == Role.Access && !IsLater(i)) servers.Add(new NodeId(i));
+    }
+
+    /// <summary>Whether a node joins after the run has begun.</summary>
+    public bool IsLater(int node) => spec.Nodes[node].FirstEpoch > 0;
+
+    /// <summary>A joining node's configuration. Each attempt to fetch a snapshot goes to a random access
+    /// node.</summary>
+    public JoinStart Of(int node, NodeId identity, Func<Snapshot, ICore> born) => new(identity,
+        spec.Nodes[node].FirstEpoch, protocol.Joining,
+        attempt => servers[(int)KeyedRandom.Below(draws.Draw(keys[node], attempt), servers.Count)], born);
+}

@@ -1,0 +1,126 @@
+using System.Diagnostics;
+using FlowSim.HotStuff;
+
+namespace FlowSim;
+
+/// <content>Executes the effects (sends, timers, jobs, exits) that the nodes' state machines emit.</content>
+internal sealed partial class EventLoop
+{
+    private void CarryOut(in Event due, SimDuration offset)
+    {
+        StopCause? exit = null;
+        for (int i = 0; i < effects.Count; i++)
+        {
+            ref readonly Effect effect = ref effects[i];
+            CarryOut(due.Node, effect, offset);
+            if (effect.Kind == EffectKind.Exit) exit ??= (StopCause)effect.Payload!;
+        }
+
+        Notice? reason = exit == StopCause.Outdated ? FindOutdatedNotice() : null;
+        effects.Clear();
+        if (exit is not { } cause) return;
+        inboxes?.Exits(due);
+        processes.Stop(now, due.Node, cause, reason);
+        UpdatePresence(due.Node);
+    }
+
+    /// <summary>Tells the network that a node's process may have changed. To take part in gossip, a node needs a
+    /// running process and a root snapshot.</summary>
+    private void UpdatePresence(int node)
+    {
+        gossip?.SetOnline(now, node, fleet.IsUp(node) && fleet.ChainOf(node) is not null);
+        deferred?.ProcessChanged(node);
+    }
+
+    /// <summary>The notice among the current effects that says why a process exits as outdated; null for
+    /// none.</summary>
+    private Notice? FindOutdatedNotice()
+    {
+        for (int i = 0; i < effects.Count; i++)
+        {
+            if (effects[i].Payload is Notice found
+                and (Notice.StoppedAtBoundary or Notice.UnsupportedVersion or Notice.OutsideVersionRange)) return found;
+        }
+
+        return null;
+    }
+
+    /// <summary>Executes one effect of a node's state machine.</summary>
+    /// <param name="node">The emitting node.</param>
+    /// <param name="effect">The effect, in the node's local time.</param>
+    /// <param name="offset">How far its clock is ahead.</param>
+    private void CarryOut(int node, in Effect effect, SimDuration offset)
+    {
+        if (effect.Kind == EffectKind.Report)
+        {
+            observation.Report(new TraceEvent(now, new NodeId(node), (Notice)effect.Payload!));
+            if (((effect.Payload as Notice.OfCluster)?.Inner ?? effect.Payload) is Notice.EnteredView entered
+                && persistsViews) work.PersistView(now, node, entered.View);
+            if (effect.Payload is not Notice.Bootstrapped) return;
+            fleet.Bootstrapped(node);
+            processes.Bootstrapped(now, node);
+            UpdatePresence(node);
+            return;
+        }
+
+        observation.Deeds?.Invoke(new DigestEntry(now, node, -1, effect), observation.Digest);
+        observation.Digest.Add(((ulong)effect.Kind << 56) | (uint)node, (ulong)effect.To.Index,
+            unchecked((ulong)effect.At.Nanoseconds), effect.Payload is Message message ? message.Key : 0);
+        switch (effect.Kind)
+        {
+            case EffectKind.Send or EffectKind.BroadcastToConsensus or EffectKind.BroadcastToAll:
+                Send(node, effect);
+                break;
+            case EffectKind.Publish:
+                work.Publish(now, node, (Message.Proposal)effect.Payload!, effect.At - offset);
+                break;
+            case EffectKind.SetTimer or EffectKind.SetSyncTimer:
+                SetTimer(node, effect.Kind == EffectKind.SetTimer ? TimerKind.View : TimerKind.Sync,
+                    effect.At - offset);
+                break;
+            case EffectKind.SetEngineTimer:
+                SetTimer(node, (TimerKind)effect.Payload!, effect.At - offset);
+                break;
+            case EffectKind.Multicast:
+                Multicast(node, new Audience(effect.To.Index), (Message)effect.Payload!);
+                break;
+            case EffectKind.Begin:
+                work.Begin(now, node, (Job)effect.Payload!, offset);
+                break;
+            case EffectKind.Exit:
+                break;
+            case EffectKind.Check:
+                Check(node, effect.To, (Message)effect.Payload!);
+                break;
+            case EffectKind.CheckFirst:
+                work.CheckFirst(now, node, effect.To.Index, (Message)effect.Payload!);
+                break;
+            default:
+                throw new UnreachableException();
+        }
+    }
+
+    /// <summary>Schedules a proposal's validation. A known proposal, or one whose parent is missing, takes no
+    /// time.</summary>
+    private void Check(int node, NodeId from, Message proposal)
+    {
+        FilterResult worth = fleet.CoreOf(node).WorthOf(from, proposal, asksAdmission: false);
+        if (worth is FilterResult.Reading or FilterResult.Caching)
+            work.Check(now, node, from.Index, proposal, isUnchecked: worth == FilterResult.Caching);
+    }
+
+    private void Send(int node, in Effect effect)
+    {
+        var message = (Message)effect.Payload!;
+        SimTime at = work.Persisted(now, node, message);
+        bool isSent = effect.Kind == EffectKind.Send
+            ? transport.TrySend(at, node, effect.To, message)
+            : transport.TryBroadcast(at, node, message, includesFollowers: effect.Kind == EffectKind.BroadcastToAll);
+        if (!isSent) observation.Report(new TraceEvent(now, new NodeId(node), new Notice.Dropped(message)));
+    }
+
+    private void Multicast(int node, Audience to, Message message) =>
+        transport.Multicast(work.Persisted(now, node, message), node, audiences.Of(to), message);
+
+    private void SetTimer(int node, TimerKind kind, SimTime at) => alarms.Set(node, kind, SimTime.Max(at, now));
+}

@@ -1,0 +1,352 @@
+using System.Diagnostics;
+using System.Runtime.CompilerServices;
+using System.Threading;
+using FlowSim.HotStuff;
+using FlowSim.Liars;
+using FlowSim.Network;
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim;
+
+/// <summary>The event loop: passes inputs to the nodes' state machines and executes their effects. It holds no protocol
+/// rule.</summary>
+internal sealed partial class EventLoop
+{
+    private const int BatchSize = 1 << 12;
+
+    private static readonly SimDuration Instant = new(1);
+
+    private readonly RunSpec spec;
+    private readonly EventScheduler agenda;
+    private readonly Transport transport;
+    private readonly Gossip? gossip;
+    private readonly Processing processing;
+    private readonly WorkScheduler work;
+    private readonly TimerScheduler alarms;
+    private readonly Arrivals arrivals;
+    private readonly Clocks clocks;
+    private readonly Audiences audiences;
+    private readonly RunObservers observation;
+    private readonly DeliveryListener? passages;
+    private readonly ProcessTable fleet;
+    private readonly Processes processes;
+    private readonly Installations? installations;
+    private readonly TimeoutInboxes? inboxes;
+    private readonly DeferredDelivery? deferred;
+    private readonly Effects effects = new();
+
+    /// <summary>Whether nodes must check each message's sender, as they may refuse one, for example after an
+    /// ejection.</summary>
+    private readonly bool asksAdmission;
+    private readonly bool persistsViews;
+    private SimTime now;
+    private readonly long[] deliveries = new long[Enum.GetValues<MessageKind>().Length];
+    private long events;
+
+    /// <summary>The last event, without its payload.</summary>
+    private (ulong Order, int Node) last;
+
+    public EventLoop(RunSpec spec, IReadOnlyList<IProbe> probes, TestHooks seams, ProcedureCalls calls)
+    {
+        this.spec = spec;
+        asksAdmission = spec.Protocol is not null && (spec.MayEject || !seams.KeepsNodes);
+        persistsViews = !seams.HasFreeViewChanges;
+        var luck = new KeyedRandom(spec.Seed);
+        ulong[] keys = NodeSpec.Keys(spec.Nodes);
+
+        observation = new RunObservers(probes, spec, seams.Deeds);
+        passages = observation.Passages;
+        effects.Stages = StageNotices.For(probes, () => now, () => last.Node);
+        agenda = new EventScheduler(seams.Queue());
+        var boot = new CoreFactory(spec, seams, keys, luck);
+        installations = boot.Installations;
+        audiences = new Audiences(spec.Nodes, boot.Clusters);
+        fleet = new ProcessTable(boot.Core, spec.Nodes.Count);
+        var links = new Links(spec.Network, spec.Nodes, keys, luck);
+        var weather = new ActiveLinkFaults(spec.LinkFaults, keys, luck);
+        boot.Endpoints = new Endpoints(fleet, weather, () => now);
+        bool takesShortcuts = seams.KeepsNodes && agenda.SortsInsertions;
+        if (spec.Network.Gossip is { } pubsub)
+            gossip = new Gossip(pubsub, spec.Nodes, spec.NodeFaults,
+                ByzantineBehaviour.SelectiveSender.FirstHops(spec.Liars, spec.Nodes.Count), audiences, links, weather, keys, luck,
+                (node, notice) => observation.Report(new TraceEvent(now, new NodeId(node), notice)), takesShortcuts)
+            { Traffic = new RelayTraffic(spec.Nodes.Count, spec.TrafficChanges) };
+        transport = new Transport(agenda, links, new OutboundQueues(spec.Nodes.Count), weather, audiences,
+            new BroadcastOrder(keys, luck), fleet.IsPast, seams.Schedule, passages, gossip);
+        processing = new Processing(spec.AllProcessing, spec.NodeFaults, spec.Nodes, keys, luck);
+        work = new WorkScheduler(agenda, processing, Classify, spec.Nodes.Count);
+        alarms = new TimerScheduler(agenda, spec.Nodes.Count);
+        arrivals = new Arrivals(agenda, spec.Pipeline?.Workload, spec.Nodes, luck, spec.Protocol?.Governance);
+        clocks = new Clocks(spec.NodeFaults);
+        processes = new Processes(spec, agenda, boot, fleet, observation, Reset, arrivals, calls, seams.HasCaughtUp);
+        arrivals.Begin(processes.HoldsAnnouncement);
+        if (passages is null) inboxes = TimeoutInboxes.Of(spec, seams, agenda, fleet, links, processing, work);
+        transport.Gatherer = inboxes;
+        if (passages is not null || !takesShortcuts || !DeferredDelivery.IsPossible(spec)) return;
+        transport.Mailboxes = new Mailboxes(agenda, spec.Nodes.Count);
+        // If a node can refuse a sender, the first receipt to arrive need not be the first that it reads.
+        if (!asksAdmission) transport.Redundant = new RedundantReceipts(agenda, spec.Nodes.Count);
+        deferred = new DeferredDelivery(
+            transport.Mailboxes, transport.Redundant, fleet, audiences, clocks, asksAdmission, deliveries);
+        deferred.ReportTo(probes);
+    }
+
+    public RunResult Run(CancellationToken cancel)
+    {
+        processes.Begin();
+        SimTime end;
+        RolloutState[] rollouts;
+        try
+        {
+            while (RunBatch()) cancel.ThrowIfCancellationRequested();
+            end = observation.HasReachedStopView ? now : observation.End;
+            Event beyond = observation.HasReachedStopView
+                ? new Event(now, last.Order, last.Node, 0, null)
+                : new Event(end, EventClass.Call, 0, 0, 0, null);
+            inboxes?.Conclude(beyond);
+            deferred?.Conclude(beyond);
+            rollouts = processes.RolloutsAt(end);
+            processes.End(end);
+            observation.Conclude(end);
+        }
+        catch (InvariantViolation violation)
+        {
+            violation.Digest = observation.Digest.Text;
+            throw;
+        }
+
+        deliveries[(int)MessageKind.Timeout] += transport.Spared + (inboxes?.Delivered ?? 0);
+        events += inboxes?.Delivered + inboxes?.Checks ?? 0;
+        events += deferred?.Events ?? 0;
+        return new RunResult(observation.Digest.Text, observation.Checkpoints, end, deliveries, events)
+        {
+            Awaited = processes.AwaitedAt(end),
+            Rollouts = rollouts,
+            Relayed = gossip?.Traffic?.Conclude(end),
+        };
+    }
+
+    /// <summary>Runs a batch of events, so that the caller can check for cancellation between batches.</summary>
+    /// <returns>False once the run is over.</returns>
+    private bool RunBatch()
+    {
+        try
+        {
+            for (int i = 0; i < BatchSize; i++)
+            {
+                if (observation.HasReachedStopView || !TryPop(out Event due)) return false;
+                events++;
+                (now, last) = (due.At, (due.Order, due.Node));
+                bool isWatched = inboxes?.Prepare(due) == true;
+                deferred?.Prepare(due);
+                Handle(due);
+                deferred?.Update(due.Node, now);
+                if (isWatched) inboxes!.GoOn(due);
+            }
+
+            deferred?.Trim();
+            return true;
+        }
+        catch (Exception failure) when (failure is not (InvariantViolation or RuleException or OutOfMemoryException))
+        {
+            throw new InvariantViolation(string.Create(CultureInfo.InvariantCulture,
+                $"{spec.Nodes[last.Node].Name} at {now.TotalSeconds:F9} s: {failure.Message}"), failure);
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private bool TryPop(out Event due)
+    {
+        SimTime end = observation.End;
+        while (true)
+        {
+            SimTime next = inboxes?.Next ?? SimTime.Never;
+            bool isLast = next > end || next == SimTime.Never;
+            if (agenda.TryPop(isLast ? end : next - Instant, out due)) return true;
+            if (isLast) return false;
+            inboxes!.LookAround();
+        }
+    }
+
+    private void Handle(in Event due)
+    {
+        if (due.Class == EventClass.Order)
+        {
+            // A copy includes the receipts that have reached its source by now.
+            if (due.Payload is NodeCommand.CopyDisk copy) deferred?.Deliver(copy.From);
+            processes.CarryOut(now, due.Node, (NodeCommand)due.Payload!);
+            UpdatePresence(due.Node);
+            return;
+        }
+
+        if (due.Class == EventClass.Call) arrivals.Came((ClientCall)due.Payload!);
+        if (!fleet.IsUp(due.Node)
+            || (due.Class is not (EventClass.Arrival or EventClass.Call) && !fleet.IsCurrent(due)))
+        {
+            ReportPassage(DeliveryStage.Dropped, due);
+            if (due.Payload is ClientCall call)
+            {
+                observation.Report(new TraceEvent(now, new NodeId(due.Node), new Notice.Unanswered(call)));
+                arrivals.IsDown(now, due.Node, call);
+            }
+
+            return;
+        }
+
+        if (fleet.StandsUntil(due.Node) > now)
+        {
+            if (due.Payload is ClientCall call)
+            {
+                observation.Report(new TraceEvent(now, new NodeId(due.Node), new Notice.Unanswered(call)));
+                if (call.IsGivenUp(now, fleet.StandsUntil(due.Node))) return;
+            }
+
+            agenda.Push(fleet.StandsUntil(due.Node), due.Class, due.Node, due.From, due.Payload);
+            return;
+        }
+
+        switch (due.Class)
+        {
+            case EventClass.Start:
+                Step(due, InputKind.Started);
+                arrivals.IsBack(now, due.Node);
+                break;
+            case EventClass.Timer:
+                if (alarms.Fires(due, now, out InputKind timer)) Step(due, timer);
+                break;
+            case EventClass.Publication:
+                Step(due, InputKind.PublicationDue);
+                break;
+            case EventClass.Arrival:
+                OnArrival(due);
+                break;
+            case EventClass.Processed:
+                Receive(due, (Message)due.Payload!);
+                break;
+            case EventClass.JobDone:
+                Step(due, InputKind.JobDone);
+                break;
+            case EventClass.Call:
+                Step(due, InputKind.Called);
+                break;
+            default:
+                throw new UnreachableException();
+        }
+    }
+
+    private void Reset(int node)
+    {
+        alarms.Clear(node);
+        processing.Forget(node);
+        work.Forget(node);
+        processing.Runs(node, installations?.Running(node) ?? 0);
+        if (fleet.DiskOf(node).Reload is not StateReload.None and var reload)
+            processing.Ledgers.Stop(node, spec.CompressionOf(reload));
+    }
+
+    private void OnArrival(in Event due)
+    {
+        ReportPassage(DeliveryStage.Arrived, due);
+        var message = (Message)due.Payload!;
+        MessageKind kind = message.CachedKind;
+        deliveries[(int)kind]++;
+        if (!kind.MayBeDeferred())
+        {
+            observation.Deeds?.Invoke(new DigestEntry(now, due.Node, due.From, message), observation.Digest);
+            observation.Digest.Add(
+                PackEventKey(EventClass.Arrival, due.Node, due.From), (ulong)now.Nanoseconds, message.Key, 0);
+        }
+
+        if (installations?.CanRead(due.Node, due.From, kind) == false)
+        {
+            ReportPassage(DeliveryStage.Ignored, due);
+            observation.Report(new TraceEvent(now, new NodeId(due.Node),
+                new Notice.Unreadable(new NodeId(due.From), kind)));
+            return;
+        }
+
+        SimTime? checkedAt = Classify(due.Node, due.From, message) switch
+        {
+            FilterResult.Reading => processing.Checked(now, due.Node, due.From, message),
+            FilterResult.Caching => processing.Unchecked(now, due.Node, due.From, message, isAlone: true),
+            _ => null,
+        };
+        if (checkedAt is not { } done) return;
+        if (done == SimTime.Never)
+            observation.Report(new TraceEvent(now, new NodeId(due.Node), new Notice.Dropped(message)));
+        else if (done > now) agenda.PushChecked(done, due.Node, due.From, message);
+        else Receive(due, message);
+    }
+
+    /// <summary>Passes a validated message to the protocol, and frees its worker.</summary>
+    private void Receive(in Event done, Message message)
+    {
+        ReportPassage(DeliveryStage.Taken, done);
+        NodeId from = audiences.IdentityOf(done.From);
+        SimDuration offset = clocks.OffsetOf(done.Node, now);
+        bool mayBeDeferred = message.CachedKind.MayBeDeferred();
+        if (!mayBeDeferred) AddToDigest(done, InputKind.Received, message.Key);
+        fleet.CoreOf(done.Node).Receive(now + offset, from, message, effects);
+        if (effects.Count > 0)
+        {
+            if (mayBeDeferred) AddToDigest(done, InputKind.Received, message.Key);
+            CarryOut(done, offset);
+        }
+
+        if (fleet.IsUp(done.Node)) work.CheckNext(now, done.Node, message);
+    }
+
+    /// <summary>Classifies a message before validation, and reports it if it is discarded.</summary>
+    private FilterResult Classify(int node, int from, Message message)
+    {
+        FilterResult worth = fleet.CoreOf(node).WorthOf(audiences.IdentityOf(from), message, asksAdmission);
+        if (worth is FilterResult.Nothing or FilterResult.NothingEver)
+            passages?.Invoke(new DeliveryEvent(DeliveryStage.Ignored, now, from, node, message, now));
+        return worth;
+    }
+
+    /// <summary>Gives a node an input other than a message.</summary>
+    private void Step(in Event due, InputKind kind)
+    {
+        SimDuration offset = clocks.OffsetOf(due.Node, now);
+        AddToDigest(due, kind, due.Payload switch
+        {
+            Publication publication => publication.Proposal.Key,
+            Job job => job.Occasion,
+            ClientCall call => call.Id,
+            _ => 0,
+        });
+        fleet.CoreOf(due.Node).Step(now + offset, new Input(kind, default, due.Payload), effects);
+        CarryOut(due, offset);
+    }
+
+    /// <summary>Adds a node's input to the run's trace digest.</summary>
+    private void AddToDigest(in Event due, InputKind kind, ulong key)
+    {
+        if (observation.Deeds is not null) ReportDeed(due, kind);
+        observation.Digest.Add(PackEventKey(due.Class, due.Node, due.From), (ulong)now.Nanoseconds, key, (ulong)kind);
+    }
+
+    private void ReportDeed(in Event due, InputKind kind)
+    {
+        bool isMessage = kind == InputKind.Received;
+        var input = new Input(kind, isMessage ? audiences.IdentityOf(due.From) : default, due.Payload);
+        observation.Deeds!(new DigestEntry(now, due.Node, isMessage ? due.From : -1, input), observation.Digest);
+    }
+
+    /// <summary>Notifies the network probes; allocates nothing if there are none.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void ReportPassage(DeliveryStage stage, in Event due)
+    {
+        if (passages is not null) ReportMessagePassage(stage, due);
+    }
+
+    private void ReportMessagePassage(DeliveryStage stage, in Event due)
+    {
+        if (due.Payload is Message message) passages!(new DeliveryEvent(stage, now, due.From, due.Node, message, now));
+    }
+
+    internal static ulong PackEventKey(EventClass kind, int node, int from) =>
+        (0x80UL << 56) | ((ulong)kind << 48) | ((ulong)(uint)(node & 0xFFFFFF) << 24) | (uint)(from & 0xFFFFFF);
+}

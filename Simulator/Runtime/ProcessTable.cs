@@ -1,0 +1,198 @@
+using System.Runtime.CompilerServices;
+using FlowSim.Clusters;
+using FlowSim.Epochs;
+using FlowSim.Executing;
+using FlowSim.Faults;
+using FlowSim.HotStuff;
+using FlowSim.Pipeline;
+using FlowSim.Upgrades;
+using FlowSim.Verifying;
+
+namespace FlowSim;
+
+/// <summary>The nodes' processes and disks: which are up or paused, and since when.</summary>
+/// <remarks>A process's pending work (validations, publications, timers) dies with it. An internal event belongs to a
+/// dead process if it was queued before the current one started.</remarks>
+internal sealed class ProcessTable
+{
+    private readonly Func<int, NodeDisk, DiskLoss, ICore> boot;
+    private readonly Process[] processes;
+    private readonly NodeDisk[] disks;
+    private readonly SortedDictionary<(int Node, int Backup), NodeDisk> backups = [];
+
+    /// <summary>Creates the nodes, all down and with empty disks.</summary>
+    /// <param name="boot">Makes a node's core from its disk.</param>
+    public ProcessTable(Func<int, NodeDisk, DiskLoss, ICore> boot, int nodes)
+    {
+        this.boot = boot;
+        processes = new Process[nodes];
+        disks = new NodeDisk[nodes];
+        for (int node = 0; node < nodes; node++) disks[node] = new NodeDisk();
+    }
+
+    /// <summary>The core (protocol state machine) of a running node.</summary>
+    public ref readonly RunningCore CoreOf(int node) => ref processes[node].Running;
+
+    /// <summary>The honest replica of a node that is up, if it has one.</summary>
+    public Replica? ReplicaOf(int node) => processes[node].Running.Replica;
+
+    /// <summary>Whether a message is permanently obsolete at a node, whenever it arrives.</summary>
+    public bool IsPast(int node, Message message) =>
+        ReplicaOf(node)?.IsPast(message) ?? CoreOf(node).Core?.IsPast(message) == true;
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public bool IsUp(int node) => processes[node].Running.Core is not null;
+
+    /// <summary>When a node's pause ends; in the past if it is not paused.</summary>
+    public SimTime StandsUntil(int node) => processes[node].StandsUntil;
+
+    /// <summary>Whether an internal event was queued after its node's current process started.</summary>
+    public bool IsCurrent(in Event due) => due.Sequence >= processes[due.Node].BornAt;
+
+    /// <summary>Starts a process from its disk, or from the root block if the disk is empty.</summary>
+    /// <param name="sequence">The number of the next event.</param>
+    /// <param name="lost">What is missing from the disk.</param>
+    public void Start(int node, long sequence, DiskLoss lost)
+    {
+        processes[node].Running = new RunningCore(boot(node, disks[node], lost));
+        processes[node].BornAt = sequence;
+    }
+
+    /// <summary>Refreshes a joining node's <see cref="RunningCore"/> after it has bootstrapped from a
+    /// snapshot.</summary>
+    public void Bootstrapped(int node) => processes[node].Running = new RunningCore(CoreOf(node).Core!);
+
+    /// <summary>Kills a process; only its disk remains.</summary>
+    public void Stop(int node)
+    {
+        Flush(node);
+        processes[node].Running = default;
+    }
+
+    /// <summary>A node's disk. What a running process has written is there only after <see cref="Flush"/>.</summary>
+    public NodeDisk DiskOf(int node) => disks[node];
+
+    /// <summary>An execution node's database, read in place; null if the node has none.</summary>
+    public IExecutionDatabase? DatabaseOf(int node) =>
+        CoreOf(node).Executor?.Database ?? SavedBy(node) as IExecutionDatabase;
+
+    /// <summary>How many chunk faults a verification node has logged; 0 for other nodes.</summary>
+    public int ChunkFaultsOf(int node) =>
+        CoreOf(node).Verifier?.Faults ?? (SavedBy(node) as VerificationDisk)?.Faults ?? 0;
+
+    /// <summary>Copies a running process's persisted state to its disk, which takes long in a stall.</summary>
+    public NodeDisk Flush(int node)
+    {
+        NodeDisk disk = disks[node];
+        disk.Written = CoreOf(node).Core?.Disk ?? disk.Written;
+        return disk;
+    }
+
+    /// <summary>A node's finalized chain; null as long as it has no root.</summary>
+    public Ledger? ChainOf(int node) => disks[node].Chain;
+
+    /// <summary>Whether a running collection node has yet to catch up with one of its clusters.</summary>
+    public bool LagsInCluster(int node)
+    {
+        return CoreOf(node).Seats?.All.Any(seat => !seat.HasCaughtUpWith(RunningIn(seat.Cluster))) is true;
+
+        ClusterReplica[] RunningIn(ClusterId cluster) =>
+            [.. processes.Select(process => process.Running.Seats?.Find(cluster)).OfType<ClusterReplica>()];
+    }
+
+    /// <summary>Copies a node's disk into a numbered backup.</summary>
+    public void BackUp(int node, int backup) => backups.Add((node, backup), Flush(node).Copy());
+
+    /// <summary>Replaces a stopped node's disk with a backup, which is consumed.</summary>
+    /// <returns>False if there is no such backup.</returns>
+    public bool TryRestore(int node, int backup)
+    {
+        if (!backups.Remove((node, backup), out NodeDisk? disk)) return false;
+        Replace(node, disk);
+        return true;
+    }
+
+    public void DropBackup(int node, int backup)
+    {
+        if (backups.Remove((node, backup), out NodeDisk? disk)) disk.Chain?.Discard();
+    }
+
+    /// <summary>Copies a node's disk to a node that is down.</summary>
+    public void Copy(int from, int to) => Replace(to, Flush(from).Copy());
+
+    /// <summary>Erases the disk of a node that is down.</summary>
+    public void Wipe(int node) => Replace(node, new NodeDisk());
+
+    public void ForgetBackups()
+    {
+        foreach (NodeDisk backup in backups.Values) backup.Chain?.Discard();
+        backups.Clear();
+    }
+
+    public void Freeze(int node, SimTime until) => processes[node].StandsUntil = SimTime.Max(StandsUntil(node), until);
+
+    /// <summary>The role's state, unless a built-in engine answers for itself. A replaced one must save it.</summary>
+    private object? SavedBy(int node) => CoreOf(node).HasBuiltInEngine ? null : Flush(node).OfRole;
+
+    private void Replace(int node, NodeDisk disk)
+    {
+        disks[node].Chain?.Discard();
+        disks[node] = disk;
+    }
+
+    /// <summary>A node's process: the fields read at each of its events, kept adjacent in memory.</summary>
+    private struct Process
+    {
+        public RunningCore Running;
+        public long BornAt;
+        public SimTime StandsUntil;
+    }
+}
+
+/// <summary>A node's disk: what outlives its process. It is backed up, restored, copied and lost as a whole.</summary>
+/// <remarks>It excludes the image, which operators install separately (<see cref="Installations"/>).</remarks>
+internal sealed class NodeDisk
+{
+    /// <summary>What the node's core has persisted; null until it has a root block.</summary>
+    public Disk? Written { get; set; }
+
+    /// <summary>The finalized chain; null as long as the node has no root.</summary>
+    public Ledger? Chain { get; set; }
+
+    /// <summary>The database schema version: an image starts only on its own or an older one.</summary>
+    public int Schema { get; set; }
+
+    /// <summary>When the database's latest schema migration ends.</summary>
+    public SimTime MigratedAt { get; set; }
+
+    /// <summary>Why a ledger service must load the state at the node's next start.</summary>
+    public StateReload Reload { get; set; }
+
+    /// <summary>The last finalized height; 0 without a root.</summary>
+    public Height Head => Written?.Finalized.Height ?? default;
+
+    /// <summary>What the engine of the node's role has written.</summary>
+    public object? OfRole => (Written?.Engine as ProtocolStateDisk)?.Role ?? Written?.Engine;
+
+    /// <summary>Applies an operator's repair to the role engine's persisted state, while the process is down.</summary>
+    public void Mend(Remedy what)
+    {
+        if (Written is not { } written) return;
+        object? engine = written.Engine is ProtocolStateDisk { Role: IRepairable role } keeper
+            ? keeper with { Role = role.Mended(what) }
+            : (written.Engine as IRepairable)?.Mended(what) ?? written.Engine;
+        Written = written with { Engine = engine };
+        if (what is Remedy.RollBack) Reload = StateReload.RollBack;
+    }
+
+    public NodeDisk Copy() =>
+        new() { Written = Detached(), Chain = Chain?.Copy(), Schema = Schema, MigratedAt = MigratedAt };
+
+    /// <summary>What is written, with a copy of a database that the node will change.</summary>
+    private Disk? Detached()
+    {
+        if (Written is not { } written || OfRole is not OpenDatabase open) return Written;
+        ExecutionDisk copy = open.Copy();
+        return written with { Engine = written.Engine is ProtocolStateDisk keeper ? keeper with { Role = copy } : copy };
+    }
+}

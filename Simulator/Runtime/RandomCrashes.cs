@@ -1,0 +1,62 @@
+using FlowSim.Faults;
+using FlowSim.Upgrades;
+
+namespace FlowSim;
+
+/// <summary>Injects random crashes and outages, independently per node.</summary>
+/// <remarks>The time to a node's next failure depends only on the seed, the node's key and its failure count.
+/// Operators, if any, restart the node; otherwise it restarts automatically.</remarks>
+/// <param name="operations">The operators; null where there are none.</param>
+/// <param name="give">Schedules an operation on a node, such as a stop or start.</param>
+internal sealed class RandomCrashes(
+    IReadOnlyList<NodeSpec> nodes, KeyedRandom luck, Operations? operations, Action<SimTime, int, NodeCommand> give)
+{
+    private readonly ulong[] keys = NodeSpec.Keys(nodes);
+
+    /// <summary>Schedules the first failures. Outages and crashes are drawn separately, so a node may have
+    /// both.</summary>
+    /// <param name="outages">Fixed-length outages; null for none.</param>
+    /// <param name="crashes">Crash rates; a crashed node is down for an ordinary restart.</param>
+    /// <param name="isSpared">Whether to skip a role's crash at a given time; later crashes keep their times.</param>
+    public void Begin(Outages? outages, IReadOnlyList<CrashRate> crashes, Func<Role, SimTime, bool> isSpared)
+    {
+        foreach (CrashRate rate in crashes)
+        {
+            var crash = new Kind(EventTimes.OfCrashes(rate.MeanBetween), null, at => isSpared(rate.Role, at));
+            for (int node = 0; node < nodes.Count; node++)
+                if (nodes[node].Role == rate.Role) Await(crash, SimTime.Zero, node, 0);
+        }
+
+        if (outages is null) return;
+        var outage = new Kind(EventTimes.OfOutages(outages.Every), outages.Lasting);
+        foreach (int node in outages.Nodes.Members) Await(outage, SimTime.Zero, node, 0);
+    }
+
+    /// <summary>Schedules a node's next random failure, which in turn schedules the one after it.</summary>
+    /// <param name="last">When the node's previous failure ended, or the start of the run.</param>
+    /// <param name="count">The number of its earlier failures.</param>
+    private void Await(Kind kind, SimTime last, int node, ulong count)
+    {
+        SimTime at = kind.Times.Next(luck, keys[node], last, count);
+        SimTime end = at + (kind.Lasting ?? SimDuration.Zero);
+        if (operations is null)
+        {
+            give(at, node, new NodeCommand.Stop(StopCause.Crash));
+            give(end, node, new NodeCommand.Start());
+            give(end, node, new NodeCommand.Attend(_ => Await(kind, end, node, count + 1)));
+            return;
+        }
+
+        give(at, node, new NodeCommand.Attend(now =>
+        {
+            Await(kind, end, node, count + 1);
+            if (kind.IsLeftOut?.Invoke(now) != true) operations.Crash(now, node, kind.Lasting);
+        }));
+    }
+
+    /// <summary>A kind of random failure.</summary>
+    /// <param name="Times">When it happens.</param>
+    /// <param name="Lasting">The downtime; null for the duration of a restart.</param>
+    /// <param name="IsLeftOut">Whether to skip a failure due at a time.</param>
+    private sealed record Kind(EventTimes Times, SimDuration? Lasting, Predicate<SimTime>? IsLeftOut = null);
+}
